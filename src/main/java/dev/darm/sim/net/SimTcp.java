@@ -2,7 +2,6 @@ package dev.darm.sim.net;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
-import akka.actor.Props;
 import akka.io.Tcp;
 import akka.io.TcpExt;
 import dev.darm.sim.engine.Engine;
@@ -62,7 +61,7 @@ public final class SimTcp extends AbstractActor {
         InetSocketAddress asked = bind.localAddress();
         InetSocketAddress address = asked.getPort() == 0 ? anyPort(asked.getAddress()) : asked;
         getContext()
-                .actorOf(Props.create(
+                .actorOf(SocketMessage.props(
                         SimTcpListener.class, () -> new SimTcpListener(fabric, machine, bind, address, commander)));
     }
 
@@ -71,7 +70,7 @@ public final class SimTcp extends AbstractActor {
         Tcp.Bind bind = accepted.bind();
         SimTcpConnection.End client = accepted.client();
         ActorRef connection = getContext()
-                .actorOf(Props.create(
+                .actorOf(SocketMessage.props(
                         SimTcpConnection.class,
                         () -> new SimTcpConnection(
                                 fabric, machine, accepted.from(), accepted.at(), bind.handler(), bind.pullMode())));
@@ -84,7 +83,16 @@ public final class SimTcp extends AbstractActor {
                 client.machine(),
                 fabric.engine().localNow(),
                 SimTcpConnection.HEADER,
-                () -> client.tell(new SimTcpConnection.Established(client, here, null)),
+                () -> {
+                    if (!client.answer(new SimTcpConnection.Established(client, here, null)))
+                        fabric.carry(
+                                client.machine(),
+                                machine,
+                                fabric.engine().now(),
+                                SimTcpConnection.HEADER,
+                                here::reset,
+                                () -> {});
+                },
                 () -> {});
     }
 
@@ -103,30 +111,30 @@ public final class SimTcp extends AbstractActor {
         InetSocketAddress local = new InetSocketAddress(
                 own ? InetAddress.getLoopbackAddress() : machine.address(), fabric.nextPort(machine));
         ActorRef connection = getContext()
-                .actorOf(Props.create(
+                .actorOf(SocketMessage.props(
                         SimTcpConnection.class,
                         () -> new SimTcpConnection(
                                 fabric, machine, connect.remoteAddress(), local, commander, connect.pullMode())));
-        Machine to = fabric.host(place);
+        Machine to = fabric.host(place) == null && !own ? engine.machine(host) : fabric.host(place);
         SimTcpConnection.End here = new SimTcpConnection.End(machine, machine.incarnation(), connection);
         long limit = connect.timeout().isDefined() ? connect.timeout().get().toNanos() : 60_000_000_000L;
-        Function<IOException, Runnable> failing =
-                cause -> () -> here.tell(new SimTcpConnection.Refused(new Tcp.CommandFailed(connect).withCause(cause)));
+        Function<IOException, Runnable> failing = cause ->
+                () -> here.answer(new SimTcpConnection.Refused(new Tcp.CommandFailed(connect).withCause(cause)));
         Runnable failed =
                 () -> failing.apply(new ConnectException("Connection refused")).run();
-        Runnable late =
-                () -> engine.at(engine.now() + limit, failing.apply(new ConnectException("Connection timed out")));
         if (to == null) {
             boolean known = resolves(engine, host);
             engine.at(engine.localNow(), known ? failed : failing.apply(new UnknownHostException(host)));
             return;
         }
+        // a cut holds a packet, and does not lose it
+        engine.at(engine.localNow() + limit, failing.apply(new ConnectException("Connection timed out")));
         Runnable arrived = () -> {
+            if (here.isAnswered()) return;
             SimTcpListener.Door door = fabric.at(SimTcpListener.PREFIX + place, SimTcpListener.Door.class);
             if (door != null) door.knock(here, local);
             else if (to.alive()) fabric.carry(to, machine, engine.now(), SimTcpConnection.HEADER, failed, () -> {});
-            else late.run();
         };
-        fabric.carry(machine, to, engine.localNow(), SimTcpConnection.HEADER, arrived, late);
+        fabric.carry(machine, to, engine.localNow(), SimTcpConnection.HEADER, arrived, () -> {});
     }
 }

@@ -37,6 +37,9 @@ final class SimTcpConnection extends AbstractActor {
         /** Whether its actor has ended, so that nobody reads what comes. */
         private boolean closed;
 
+        /** Whether it has heard, or is about to hear, how its connecting has ended. */
+        private boolean answered;
+
         End(Machine machine, int incarnation, ActorRef actor) {
             this.machine = machine;
             this.incarnation = incarnation;
@@ -52,21 +55,38 @@ final class SimTcpConnection extends AbstractActor {
             inbox.add(() -> actor.tell(message, ActorRef.noSender()));
         }
 
+        /** Tells it how its connecting has ended, unless it knows; whether it did not. */
+        boolean answer(SocketMessage outcome) {
+            if (answered) return false;
+            answered = true;
+            closed = outcome instanceof Refused;
+            tell(outcome);
+            return true;
+        }
+
+        boolean isAnswered() {
+            return answered;
+        }
+
+        void reset() {
+            tell(new Reset("Connection reset by peer"));
+        }
+
         boolean gone() {
-            return machine.incarnation() != incarnation;
+            return !machine.runs(incarnation);
         }
     }
 
     /** @param listener in whose backlog the connection has to wait; null where it does not */
-    record Established(End own, End other, @Nullable ActorRef listener) {}
+    record Established(End own, End other, @Nullable ActorRef listener) implements SocketMessage {}
 
-    record Refused(Tcp.CommandFailed failure) {}
+    record Refused(Tcp.CommandFailed failure) implements SocketMessage {}
 
-    private record Segment(ByteString bytes) implements NotInfluenceReceiveTimeout {}
+    private record Segment(ByteString bytes) implements NotInfluenceReceiveTimeout, SocketMessage {}
 
-    private record Finished() {}
+    private record Finished() implements SocketMessage {}
 
-    private record Reset(String why) {}
+    private record Reset(String why) implements SocketMessage {}
 
     private final Wiring fabric;
     private final Engine engine;

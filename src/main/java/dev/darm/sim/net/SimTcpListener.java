@@ -23,16 +23,13 @@ final class SimTcpListener extends AbstractActor {
 
     /** For the manager, which makes the connection. */
     record Accepted(
-            SimTcpConnection.End client,
-            InetSocketAddress from,
-            Tcp.Bind bind,
-            InetSocketAddress at,
-            ActorRef listener) {}
+            SimTcpConnection.End client, InetSocketAddress from, Tcp.Bind bind, InetSocketAddress at, ActorRef listener)
+            implements SocketMessage {}
 
     /** From a connection that is in the backlog of a listener in pull mode, until that answers with {@link Taken}. */
-    record Waiting() {}
+    record Waiting() implements SocketMessage {}
 
-    record Taken() {}
+    record Taken() implements SocketMessage {}
 
     private final Wiring fabric;
     private final List<String> places;

@@ -2,7 +2,6 @@ package dev.darm.sim.net;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
-import akka.actor.Props;
 import akka.io.Udp;
 import akka.io.UdpConnected;
 import dev.darm.sim.engine.Machine;
@@ -37,6 +36,7 @@ public final class SimUdp extends AbstractActor {
     private void open(Object command) {
         ActorRef commander = getSender();
         getContext()
-                .actorOf(Props.create(SimUdpSocket.class, () -> new SimUdpSocket(fabric, machine, command, commander)));
+                .actorOf(SocketMessage.props(
+                        SimUdpSocket.class, () -> new SimUdpSocket(fabric, machine, command, commander)));
     }
 }

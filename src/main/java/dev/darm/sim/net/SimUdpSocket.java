@@ -32,7 +32,7 @@ final class SimUdpSocket extends AbstractActor {
         void drop(ByteString data, InetSocketAddress from);
     }
 
-    private record Datagram(ByteString data, InetSocketAddress from) {}
+    private record Datagram(ByteString data, InetSocketAddress from) implements SocketMessage {}
 
     private final Wiring fabric;
     private final Machine machine;

@@ -14,12 +14,15 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.stream.javadsl.Tcp;
 import akka.util.ByteString;
+import com.typesafe.config.ConfigFactory;
 import dev.darm.sim.SimulatedCluster;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -27,6 +30,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections begin and end in a run as those of real Akka were seen to. */
 @Tag("simulated")
@@ -108,6 +113,58 @@ class ConnectionsTest {
         assertThat(connection("nowhere").exceptionNow()).hasRootCauseInstanceOf(UnknownHostException.class);
         on("n1", ConnectionsTest::echo);
         assertThat(on("n1", ConnectionsTest::echo).exceptionNow()).hasRootCauseInstanceOf(BindException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void connectingAcrossACutEndsAtItsTimeOutWhetherOrNotSomebodyListens(boolean listens) {
+        if (listens) on("n1", ConnectionsTest::echo);
+        cluster.isolate("n1");
+
+        var opening = on("n2", system -> Source.<ByteString>maybe()
+                .via(Tcp.get(system)
+                        .outgoingConnection(
+                                InetSocketAddress.createUnresolved("n1", 7),
+                                Optional.empty(),
+                                List.of(),
+                                true,
+                                Optional.of(SECOND.multipliedBy(3)),
+                                Optional.empty()))
+                .runWith(Sink.ignore(), system));
+        assertThat(opening).isNotDone();
+        cluster.run(SECOND.multipliedBy(3));
+
+        assertThat(opening.exceptionNow()).hasRootCauseMessage("Connection timed out");
+    }
+
+    @Test
+    void whoWritesToACrashedMachineGivesUp() {
+        on("n1", ConnectionsTest::echo);
+        var writing = on("n2", system -> Source.tick(SECOND, SECOND, ByteString.fromString("tick"))
+                .via(Tcp.get(system).outgoingConnection("n1", 7))
+                .runWith(Sink.ignore(), system));
+
+        cluster.crash("n1");
+        cluster.run(Duration.ofMinutes(20));
+
+        assertThat(writing).isCompletedExceptionally();
+    }
+
+    @Test
+    void socketsPassTheChecksOfSerialization() {
+        ActorSystem checking = cluster.onNode(
+                "n1",
+                first -> ActorSystem.create(
+                        "checking",
+                        ConfigFactory.parseString("akka.actor { serialize-messages = on, serialize-creators = on }")
+                                .withFallback(first.settings().config())));
+        on("n1", first -> echo(checking));
+
+        var back = on("n1", first -> Source.single(ByteString.fromString("hi"))
+                .via(Tcp.get(checking).outgoingConnection("n1", 7))
+                .runWith(Sink.head(), checking));
+
+        assertThat(back).isCompletedWithValue(ByteString.fromString("hi"));
     }
 
     @Test
