@@ -227,6 +227,8 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
                             readings.keySet(),
                             clock.machine());
         if (differs || readings.size() > 1) clock.set(differs ? offset.get() : Duration.ZERO);
+        // nobody has set the machine's clock, though it differs now
+        if (differs) jumped = clock.hasJumped();
         if (readings.size() >= witnesses && clock.now().isAfter(Clocks.EARLIEST)) clock.doubt(false);
     }
 }
