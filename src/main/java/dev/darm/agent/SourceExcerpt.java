@@ -103,7 +103,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     /** Passages by their indexes, and whether their section has more before and behind them. */
     private record Span(int from, int to, boolean moreBefore, boolean moreBehind) {}
 
-    /** Whether it is a setting or a piece that was read in the code of {@code whole}: only these have lines within a line. */
+    /** Whether it is a setting or a piece that was read in the code of {@code whole}, or a short sentence of it: only these have lines within a line. */
     private static boolean isPartOf(Passage passage, Passage whole) {
         return passage.text().indexOf('\u2028') >= 0
                 && whole.text().indexOf('\u2028') < 0

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Upcoming {
 
     private static final Pattern ASKS = Pattern.compile(
-            "(?i)(?:when|where|what time|what day|which day) (?:is|do|does|am|are|will) (?!.*\\b(?:last|first|previous)\\b)");
+            "(?i)(?:when|where|what time|what day|which day) (?:is|do|does|am|will) (?!.*\\b(?:last|first|previous)\\b)");
     private static final Pattern NEXT = Pattern.compile(
             "(?i)\\b(?:next|upcoming) (?!(?:week|month|year|\\p{L}+day)\\b)|(?<!\\b(?:my|our|the|next)) appointment\\b");
     private static final Pattern EVENT = Pattern.compile("(?:^|: )Event: ([^;]++); Date: (?!cancelled)");
@@ -24,7 +24,7 @@ final class Upcoming {
 
     private Upcoming() {}
 
-    /** {@code asked} without the events that have a sooner one of their name still to come, or are over beside one; and then without "next" and "appointment", which no such row has. */
+    /** {@code asked} without the events that have one of their name on an earlier day still to come, or are over beside one; and then without "next" and "appointment", which no such row has. */
     static TimeOfQuestion of(TimeOfQuestion asked, LocalDate today) {
         Found.Context found = asked.found();
         Question question = found.question(asked.question());
@@ -34,7 +34,7 @@ final class Upcoming {
                 .toList();
         List<Candidate> others = events.stream()
                 .filter(one -> soonest(one.name, events)
-                        .filter(next -> next != one && isAskedForAlike(question, next, one))
+                        .filter(next -> !next.next.equals(one.next) && isAskedForAlike(question, next, one))
                         .isPresent())
                 .map(Event::claim)
                 .toList();

@@ -155,7 +155,7 @@ class AgendaTest {
             org.learn("flat.org", """
                     * TODO Renew the lease
                     DEADLINE: <2027-02-09 Tue>
-                    The form is in the drawer.
+                    Is the form in the drawer?
                     * TODO Plan the move
                     ** TODO Hire a van
                     """);
@@ -169,15 +169,19 @@ class AgendaTest {
     }
 
     @Test
-    void aTickUnderAnotherHeadingIsOfAnotherTaskAndAnArchiveHasNone() throws IOException {
+    void aTickOrAChangeUnderAnotherHeadingIsOfAnotherThingAndAnArchiveHasNone() throws IOException {
         try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {
             diary.learn("2027-02-01.md", "## Car\n\n- [ ] Pay the invoice\n\n## Archive\n\n- [ ] Mend the gate\n");
             diary.learn("2027-02-03.md", "## Roof\n\n- [x] Pay the invoice\n");
+
+            diary.learn("2027-02-04.md", "# Club\n\nThe meeting is on 9 February 2027.\n");
+            diary.learn("2027-02-05.md", "# Choir\n\nThe meeting was cancelled.\n");
 
             assertThat(items(diary.ask("What is left to do?")))
                     .singleElement()
                     .asString()
                     .contains("Car");
+            assertThat(items(diary.ask("What is on 9 February 2027?"))).hasSize(1);
         }
     }
 

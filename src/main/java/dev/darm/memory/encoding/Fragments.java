@@ -10,17 +10,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Sentences of a word or two, which are too short for a claim: "Nut allergy. Carries a pen." Each gets a passage of its own with the innermost heading before it,
- * "Ivo: Nut allergy." Joined to a sentence beside it, it would change what that speaks of.
+ * Sentences of two words that open a paragraph or item, and are too short for a claim: "Nut allergy. Carries a pen." Each gets a passage of its own with the innermost heading
+ * before it, "Ivo: Nut allergy." Joined to the next sentence, it would change what that speaks of; and one further down may speak of what stands before it.
  */
 final class Fragments {
 
     private static final Pattern FRAGMENT = Pattern.compile(
-            "(?m)(?:^[ \\t]*+(?:[-*+] |\\d{1,3}[.)] )?|(?<=[.!] ))(?<words>\\p{Lu}\\p{L}{1,30}+(?: [\\p{L}\\p{N}'\u2019-]{1,30}+)?)\\.(?=\\s|$)");
+            "(?:^|\\n\\n|(?:^|\\n)(?:[-*+]|\\d{1,3}[.)]) )(?<words>\\p{Lu}\\p{L}{1,30}+ [\\p{L}\\p{N}'\u2019-]{1,30}+)\\.(?=\\s|$)");
 
-    /** They only lead in what follows. */
-    private static final Pattern LEADING = Pattern.compile(
-            "(?i)(?:good|bad) news|(?:step|part|chapter|section|figure|table|example|note|proof|definition|theorem|lemma|remark|tip|hint|warning|caution|important|update|ok|okay|sure|right|great)\\b.*");
+    /** They only lead in what follows, or give a password. */
+    private static final Pattern NO_FACT = Pattern.compile(
+            "(?i)(?:good|bad) news|(?:step|part|chapter|section|figure|table|example|note|proof|definition|theorem|lemma|remark|tip|hint|warning|caution|important|update"
+                    + "|ok|okay|sure|right|great|very|so|too|quite|passwor[dt]|pin)\\b.*");
 
     /** So many are taken of one passage; more are a poem. */
     private static final int MOST = 8;
@@ -44,33 +45,29 @@ final class Fragments {
         List<Passage> all = new ArrayList<>(List.of(passage));
         for (MatchResult one : found) {
             String words = one.group("words");
-            // one word alone is a caption, or a signature
-            if (claims.isEmpty() && !words.contains(" ")) continue;
             if (claims.stream().anyMatch(claim -> claim.contains(words)) || !isASentence(text, one)) continue;
             int line = passage.firstLine()
                     + (int) text.substring(0, one.start("words"))
                             .chars()
                             .filter(c -> c == '\n')
                             .count();
+            // by the break within its line, whoever shows a document knows that this is read a second time
             all.add(new Passage(
-                    passage.uri(), line, passage.heading(), place.get() + ": " + words + ".", Optional.empty()));
+                    passage.uri(), line, passage.heading(), place.get() + ": " + words + ".\u2028", Optional.empty()));
         }
         return all;
     }
 
     private static boolean tells(String words) {
-        return !LEADING.matcher(words).matches()
+        return !NO_FACT.matcher(words).matches()
                 && !Afterthoughts.isIdle(words)
                 && !Terms.informative(words).isEmpty();
     }
 
-    /** And no abbreviation in a question, which gives no claim either. Code is indented. */
+    /** And does not end with an abbreviation. */
     private static boolean isASentence(String text, MatchResult found) {
         String onwards = Texts.folded(text.substring(found.start("words"))).strip();
-        int line = text.lastIndexOf('\n', found.start("words")) + 1;
-        return Sentences.of(onwards).getFirst().to() == found.group("words").length() + 1
-                && (BlockMarks.indent(text.substring(line)) < MarkdownPassages.INSET
-                        || BlockMarks.listMark(text.substring(line)) > 0);
+        return Sentences.of(onwards).getFirst().to() == found.group("words").length() + 1;
     }
 
     /** The innermost heading that is no date, where it can stand before a colon. */

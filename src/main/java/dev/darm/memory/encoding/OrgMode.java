@@ -96,7 +96,7 @@ final class OrgMode {
         String marks = alone && stars > innermost ? "" : "#".repeat(Math.min(DEEPEST_HEADING, stars + 1)) + " ";
         if (!alone) innermost = stars;
         // in a heading a deadline would pass for the day on which all below it was written
-        if (!alone && next > at + 1) plain.addAll(List.of(marks + name, "- " + open + title));
+        if (!alone && next > at + 1) plain.addAll(List.of("- " + marks + open + title, marks + name));
         else plain.add((alone ? "- " : "") + marks + open + title);
         leaveOut(next - 1);
     }

@@ -77,6 +77,9 @@ public record AgendaQuery(List<LocalDate> days) {
     private static final Pattern NOT_MEANT =
             Pattern.compile("(?im)(?:^|/)_?templates/|(?:^|\u203A )(?:archived?|done|completed?)(?:$| \u203A)");
 
+    /** A place in a pattern for notes that their program fills in. */
+    private static final Pattern TO_BE_FILLED = Pattern.compile("\\{\\{(?:date|title|time)\\b|<% ?tp\\.");
+
     private static final DateTimeFormatter IN_WORDS = DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu", Locale.ENGLISH);
 
     public AgendaQuery {
@@ -170,7 +173,7 @@ public record AgendaQuery(List<LocalDate> days) {
     /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims. */
     static Set<String> keysOf(String claim, String heading) {
         Set<String> keys = new TreeSet<>(Occasion.of(claim, heading).keys());
-        // a ticked box tells that what stands beside it without one is no task
+        // a ticked box tells that what stands behind it in its line is no task
         if (OpenTasks.isTask(claim, heading)
                 || OpenTasks.headsTasks(heading) && OpenTasks.boxed(claim).isPresent()) keys.add(TASK);
         return keys;
@@ -202,18 +205,21 @@ public record AgendaQuery(List<LocalDate> days) {
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();
         Dropped dropped = new Dropped(believed);
+        // a further sentence in the line of a box is no task of its own
         Set<String> withBoxes = believed.stream()
                 .filter(one -> OpenTasks.boxed(one.claim().text()).isPresent())
-                .map(AgendaQuery::section)
+                .map(AgendaQuery::line)
                 .collect(Collectors.toSet());
         List<Item> items = new ArrayList<>();
         for (Candidate one : believed) {
             String text = one.claim().text();
-            boolean besideBoxes = OpenTasks.headsTasks(one.heading())
-                    && !OpenTasks.isMarked(text)
-                    && withBoxes.contains(section(one));
-            if (besideBoxes || NOT_MEANT.matcher(section(one)).find() || text.contains("{{") || text.contains("<%"))
-                continue;
+            boolean besideBoxes =
+                    OpenTasks.headsTasks(one.heading()) && !OpenTasks.isMarked(text) && withBoxes.contains(line(one));
+            if (besideBoxes
+                    || NOT_MEANT
+                            .matcher(one.sources().getFirst().uri() + "\n" + one.heading())
+                            .find()
+                    || TO_BE_FILLED.matcher(one.heading() + text).find()) continue;
             Optional<LocalDate> day = days.isEmpty()
                     ? Optional.of(LocalDate.MAX).filter(_ -> OpenTasks.isTask(text, one.heading()))
                     : days.stream()
@@ -232,8 +238,9 @@ public record AgendaQuery(List<LocalDate> days) {
                 .toList();
     }
 
-    private static String section(Candidate claim) {
-        return claim.sources().getFirst().uri() + "\n" + claim.heading();
+    private static String line(Candidate claim) {
+        return claim.sources().getFirst().line() + " "
+                + claim.sources().getFirst().uri();
     }
 
     /** Of the day, by the first time in {@code text}; what has none comes last. */

@@ -60,7 +60,10 @@ final class Dropped {
         String change = other.claim().text();
         if (OpenTasks.boxed(text).isPresent())
             return dated && order > 0 && topic(other).equals(topic(item));
-        if (Occasion.repeats(text) || dated && order < 0) return false;
+        boolean elsewhere = !topic(other).isEmpty()
+                && !topic(item).isEmpty()
+                && !topic(other).equals(topic(item));
+        if (elsewhere || Occasion.repeats(text) || dated && order < 0) return false;
         return Change.outdates(change, text)
                 || dated && order > 0 && Change.in(text).isPresent();
     }

@@ -66,6 +66,9 @@ final class EventSeries {
     private final String words;
     private final Optional<MatchResult> rule;
 
+    /** Tells the days on which it begins; made when one is first asked for. */
+    private @Nullable Predicate<LocalDate> begins;
+
     private EventSeries(List<LocalDate> first, String words) {
         this.first = first.stream().findFirst();
         this.further = first.isEmpty()
@@ -134,25 +137,33 @@ final class EventSeries {
     }
 
     boolean isOn(LocalDate day) {
-        return IntStream.rangeClosed(0, further).anyMatch(before -> beginsOn(day.minusDays(before)));
+        if (begins == null) begins = begins();
+        return day.minusDays(further).datesUntil(day.plusDays(1)).anyMatch(begins);
     }
 
     /** One that is at another time has a row of its own. */
-    private boolean beginsOn(LocalDate day) {
-        if (Stream.concat(excepted("but not on"), excepted("at another time on"))
-                        .anyMatch(day::equals)
-                || excepted("only before").anyMatch(end -> !day.isBefore(end))) return false;
-        if (first.filter(day::equals).isPresent() || excepted("also on").anyMatch(day::equals)) return true;
-        if (rule.isEmpty() || first.filter(day::isBefore).isPresent()) return false;
-        String until = rule.get().group("until");
-        if (until != null && days(until).anyMatch(day::isAfter)) return false;
-        Predicate<LocalDate> follows = follows(rule.get());
-        if (!follows.test(day)) return false;
-        String count = rule.get().group("count");
-        return count == null
-                || first.isEmpty()
-                || ChronoUnit.DAYS.between(first.get(), day) <= MOST_DAYS
-                        && first.get().datesUntil(day).filter(follows).count() < Integer.parseInt(count);
+    private Predicate<LocalDate> begins() {
+        List<LocalDate> without = Stream.concat(excepted("but not on"), excepted("at another time on"))
+                .toList();
+        List<LocalDate> named =
+                Stream.concat(first.stream(), excepted("also on")).toList();
+        LocalDate end = excepted("only before").findFirst().orElse(LocalDate.MAX);
+        Predicate<LocalDate> ruled = rule.map(this::ruled).orElse(_ -> false);
+        return day -> day.isBefore(end) && !without.contains(day) && (named.contains(day) || ruled.test(day));
+    }
+
+    private Predicate<LocalDate> ruled(MatchResult rule) {
+        Predicate<LocalDate> follows = follows(rule);
+        LocalDate last = rule.group("count") != null && first.isPresent()
+                ? first.get()
+                        .datesUntil(first.get().plusDays(MOST_DAYS))
+                        .filter(follows)
+                        .limit(Integer.parseInt(rule.group("count")))
+                        .reduce(first.get(), (_, later) -> later)
+                : days(rule.group("until") == null ? "" : rule.group("until"))
+                        .findFirst()
+                        .orElse(LocalDate.MAX);
+        return day -> first.filter(day::isBefore).isEmpty() && !day.isAfter(last) && follows.test(day);
     }
 
     private Predicate<LocalDate> follows(MatchResult rule) {

@@ -63,13 +63,13 @@ class StrayMarksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Nut allergy. The pen lies in the hall.                | The pen lies in the hall./Ivo: Nut allergy.
-        The stew takes an hour. Serves 8. The salt goes last. | The stew takes an hour./The salt goes last./Ivo: Serves 8.
+        Mia is his sister. Nut allergy. The pen lies there.   | Mia is his sister./The pen lies there.
         Whisk everything.                                     | Ivo: Whisk everything.
         Bad news. The meeting is cancelled.                   | The meeting is cancelled.
         The hull is dry now. Dr. Ames has seen the keel.      | The hull is dry now./Dr. Ames has seen the keel.
         The hull is dry now. Has Dr. Ames seen the keel?      | The hull is dry now.
         """)
-    void aSentenceOfAWordOrTwoIsAClaimBehindItsHeading(String text, String claims) {
+    void anOpeningSentenceOfTwoWordsIsAClaimBehindItsHeading(String text, String claims) {
         assertThat(ReadClaims.texts("a.md", "# Ivo\n\n" + text + "\n")).containsExactly(claims.split("/"));
     }
 
@@ -78,5 +78,16 @@ class StrayMarksTest {
     void bracesThatAreNoAnchorStayInAHeading(String heading) {
         assertThat(ReadClaims.placed("a.md", "# " + heading + "\n\nThe reply names the pump.\n"))
                 .containsExactly("3 [" + heading + "] The reply names the pump.");
+    }
+
+    @Test
+    void suchAClaimIsMarkedAsReadASecondTime() {
+        assertThat(ReadClaims.reading("a.md", "# Boiler\n\n1. Power off. Close the valve.\n2. Open the cover.\n")
+                        .parts()
+                        .getFirst()
+                        .passages())
+                .filteredOn(passage -> passage.text().startsWith("Boiler: Power"))
+                .singleElement()
+                .matches(passage -> passage.text().endsWith("\u2028"));
     }
 }
