@@ -327,9 +327,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void list(Inquiry inquiry, AgendaQuery agenda, Found.Context found) {
-        Found.Context listed = found.with(agenda.among(found.candidates()));
-        Answer answer = Listing.of(inquiry.id(), inquiry.question(), agenda, found, micros(inquiry));
-        reply(inquiry.after(course -> course.found(listed)), answer, List.of());
+        Listing listing = Listing.of(agenda, found);
+        Answer answer = listing.answer(inquiry.id(), inquiry.question(), micros(inquiry));
+        reply(inquiry.after(course -> course.found(found.with(listing.items()))), answer, List.of());
     }
 
     private Choice choice(Inquiry inquiry, Found.Context context) {
