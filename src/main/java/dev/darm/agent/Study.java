@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -81,6 +82,10 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final Map<Hash, ExtractedClaim> claims;
     private final Sayings said;
     private final Map<Hash, ExtractedClaim> dropped = new LinkedHashMap<>();
+
+    /** The claims that may be in memory though they were forgotten before this version was fed: it adds them, or memory has them from an earlier one that did. */
+    private final Set<Hash> saidAnew = new HashSet<>();
+
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
     /** Whether memory may have claims from another version of this document. */
     private boolean edited;
@@ -115,6 +120,8 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.claims = said.first();
         this.edited = order.previous().isPresent();
         order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
+        if (edited || order.document().uri().startsWith(AgentSource.SCHEME))
+            claims.keySet().stream().filter(id -> !dropped.containsKey(id)).forEach(saidAnew::add);
         dropped.keySet().removeAll(claims.keySet());
     }
 
@@ -141,7 +148,7 @@ final class Study extends AbstractBehavior<Study.Step> {
         return switch (step) {
             case Known(LongTermMemory.Entries found) ->
                 onKnown(List.copyOf(found.entries().values()));
-            case Unforgotten(BodyStore.Forgotten(List<Hash> forgotten)) -> onUnforgotten(forgotten);
+            case Unforgotten(BodyStore.Forgotten forgotten) -> onUnforgotten(forgotten);
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> judged)) -> onJudged(judged);
             case Room(boolean enough) -> onRoom(enough);
 
@@ -162,6 +169,7 @@ final class Study extends AbstractBehavior<Study.Step> {
         Set<Hash> settled = new HashSet<>();
         for (LongTermEntry entry : entries) {
             Hash id = entry.claim().id();
+            saidAnew.add(id);
             List<Mention> here = entry.mentions().stream()
                     .filter(mention ->
                             mention.source().uri().equals(order.document().uri()))
@@ -199,7 +207,6 @@ final class Study extends AbstractBehavior<Study.Step> {
         desk.longTerm()
                 .tell(new LongTermMemory.WereForgotten(
                         List.copyOf(claims.values()),
-                        order.document().time(),
                         getContext().messageAdapter(BodyStore.Forgotten.class, Unforgotten::new)));
         return this;
     }
@@ -214,8 +221,11 @@ final class Study extends AbstractBehavior<Study.Step> {
                 new ExtractedClaim(entry.claim(), here.getFirst().source(), "", entry.confidence(), 0));
     }
 
-    /** A claim that was forgotten comes back only from a version of the document that was fed after that. */
-    private Behavior<Step> onUnforgotten(List<Hash> forgotten) {
+    /** A claim that was forgotten comes back only where a later version of the document says it anew, not where that still says it. */
+    private Behavior<Step> onUnforgotten(BodyStore.Forgotten ever) {
+        Set<Hash> forgotten = new HashSet<>(ever.times().keySet());
+        forgotten.removeAll(saidAnew);
+        forgotten.addAll(ever.since(order.document().time()));
         fresh = fresh.stream()
                 .filter(claim -> !forgotten.contains(claim.claim().id()))
                 .toList();

@@ -34,8 +34,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Has the swarm forget an entry of long-term memory, for good: when a quorum of heads consents, every node"
                     + " destroys the key of its text. The chain keeps the hash and verifies as before.",
-            "The document that says it is not touched: feed an edited version first, or whoever studies it anew may"
-                    + " learn it again."
+            "The document that says it is not touched, and can still be read. The entry comes back only from a"
+                    + " document of another name, or when an edit takes the sentence out and a later one puts it back."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -115,7 +115,7 @@ final class ForgetCommand implements Callable<Integer> {
                 .toList();
         if (!documents.isEmpty() && !entry.path("standing").asText().equals("WITHDRAWN"))
             out.printf(
-                    "It still stands in %s: take it out there, or it is learned again when that is edited or renamed.%n",
+                    "It still stands in %s: take it out there, or it can be read there, and is learned again when that is renamed.%n",
                     String.join(", ", documents));
         out.println("An export of before still has it, and would bring it back.");
         out.println(

@@ -437,7 +437,7 @@ final class ProvenanceViews implements ProvenancePort {
     /** The ids of those {@code claims} that were forgotten for good since they were told. */
     CompletionStage<List<Hash>> forgotten(List<ExtractedClaim> claims, Instant told) {
         return this.<LongTermMemory.Command, BodyStore.Forgotten>look(
-                        rooms.longTerm(), ref -> new LongTermMemory.WereForgotten(claims, told, ref))
-                .thenApply(BodyStore.Forgotten::claimIds);
+                        rooms.longTerm(), ref -> new LongTermMemory.WereForgotten(claims, ref))
+                .thenApply(forgotten -> forgotten.since(told));
     }
 }

@@ -89,7 +89,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     private Optional<SortedMap<Hash, LongTermEntry>> targets = Optional.empty();
     private Optional<List<Contest>> contests = Optional.empty();
 
-    /** By the number of an item, when its claim was forgotten from those very passages. */
+    /** By the number of an item, when its claim was forgotten from those very documents. */
     private Optional<Map<Integer, Instant>> forgotten = Optional.empty();
 
     static Behavior<Command> create(

@@ -4,6 +4,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Hash;
 import dev.darm.journal.RecordLog;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.world.World;
 import java.io.IOException;
@@ -123,16 +124,18 @@ public final class Bodies implements AutoCloseable {
         keys.destroy(doomed);
     }
 
-    /** Whether what {@code claimId} says was forgotten from {@code passage} at {@code time} or later. */
-    public boolean forgottenSince(Hash claimId, Hash passage, Instant time) {
-        return keys.forgottenSince(claimId, passage, time.toEpochMilli());
+    /** When {@code claim} was last forgotten from the document that it was read in. */
+    Optional<Instant> forgottenAt(ExtractedClaim claim) {
+        return keys.forgottenAt(claim.claim().id(), claim.source()).stream()
+                .mapToObj(Instant::ofEpochMilli)
+                .findAny();
     }
 
-    /** The time by which the claim of {@code body} had been forgotten from one of its passages; empty unless it was from all. */
+    /** The time by which the claim of {@code body} had been forgotten from one of its documents; empty unless it was from all. */
     Optional<Instant> forgottenAt(ClaimBody body) {
         long first = Long.MAX_VALUE;
         for (SourceRef source : body.sources()) {
-            OptionalLong at = keys.forgottenAt(body.claim().id(), source.passage());
+            OptionalLong at = keys.forgottenAt(body.claim().id(), source);
             if (at.isEmpty()) return Optional.empty();
             first = Math.min(first, at.getAsLong());
         }

@@ -5,6 +5,7 @@ import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.journal.SegmentLog;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.world.Disk;
 import dev.darm.world.World;
 import java.io.IOException;
@@ -12,10 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The keys of the bodies, in a log that can be written anew without some of them. Used by one thread at a time.
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  * medium itself remaps or keeps in snapshots is beyond a program's reach.
  *
  * <p>Beside the keys the log holds which commitments are destroyed, so that none is ever staged again, and <em>marks</em>:
- * what claim was forgotten from which passage, blinded by a secret of this node or of the one that gave them, so that studying the passage once more does
+ * what claim was forgotten from which document, blinded by a secret of this node or of the one that gave them, so that studying the document once more does
  * not bring it back.
  */
 public final class BodyKeys implements AutoCloseable {
@@ -243,15 +244,12 @@ public final class BodyKeys implements AutoCloseable {
         }
     }
 
-    /** Whether {@code claimId} was forgotten from {@code passage} at {@code atMillis} or later. */
-    boolean forgottenSince(Hash claimId, Hash passage, long atMillis) {
-        return forgottenAt(claimId, passage).stream().anyMatch(at -> at >= atMillis);
-    }
-
-    /** When it last was, in milliseconds since 1970. */
-    OptionalLong forgottenAt(Hash claimId, Hash passage) {
+    /** When {@code claimId} was last forgotten from the document of {@code source}, in milliseconds since 1970. */
+    OptionalLong forgottenAt(Hash claimId, SourceRef source) {
         return markedAt.entrySet().stream()
-                .flatMap(under -> Stream.ofNullable(under.getValue().get(Marks.mark(under.getKey(), claimId, passage))))
+                .flatMap(under ->
+                        Marks.candidates(under.getKey(), claimId, source).map(under.getValue()::get))
+                .filter(Objects::nonNull)
                 .mapToLong(Long::longValue)
                 .max();
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -51,18 +52,26 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
     /** Keep these marks of another node, where there are none yet. */
     record Adopt(List<Marks> marks) implements Command {}
 
-    /** Which of these bodies say what was forgotten from all their passages, and when. */
+    /** Which of these bodies say what was forgotten from all their documents, and when. */
     public record WhenForgotten(List<ClaimBody> bodies, ActorRef<ForgottenAt> replyTo) implements Command {}
 
     /** @param times of the tombstones, by the place of a body in the request */
     public record ForgottenAt(Map<Integer, Instant> times) {}
 
-    /** Which of these claims were forgotten from these passages at {@code time} or later. */
-    public record WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<Forgotten> replyTo)
-            implements Command {}
+    /** Which of these claims were forgotten from the documents that they were read in. */
+    public record WereForgotten(List<ExtractedClaim> claims, ActorRef<Forgotten> replyTo) implements Command {}
 
-    /** The ids of the claims that were. */
-    public record Forgotten(List<Hash> claimIds) {}
+    /** @param times of the latest tombstones, by the ids of the claims that were */
+    public record Forgotten(SortedMap<Hash, Instant> times) {
+
+        /** The ids of those that were forgotten at {@code time} or later; the chain has its times to the millisecond. */
+        public List<Hash> since(Instant time) {
+            return times.entrySet().stream()
+                    .filter(one -> one.getValue().toEpochMilli() >= time.toEpochMilli())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
 
     private record Sync() implements Command {}
 
@@ -116,12 +125,8 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
                         .toList()));
             case Adopt(List<Marks> marks) -> adopt(marks);
             case WhenForgotten(List<ClaimBody> asked, ActorRef<ForgottenAt> replyTo) -> replyTo.tell(when(asked));
-            case WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<Forgotten> replyTo) ->
-                replyTo.tell(new Forgotten(claims.stream()
-                        .filter(claim -> bodies.forgottenSince(
-                                claim.claim().id(), claim.source().passage(), time))
-                        .map(claim -> claim.claim().id())
-                        .toList()));
+            case WereForgotten(List<ExtractedClaim> claims, ActorRef<Forgotten> replyTo) ->
+                replyTo.tell(forgotten(claims));
         }
         return this;
     }
@@ -180,6 +185,13 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
             if (time.isPresent()) times.put(at, time.get());
         }
         return new ForgottenAt(times);
+    }
+
+    private Forgotten forgotten(List<ExtractedClaim> claims) {
+        SortedMap<Hash, Instant> times = new TreeMap<>();
+        for (ExtractedClaim claim : claims)
+            bodies.forgottenAt(claim).ifPresent(at -> times.put(claim.claim().id(), at));
+        return new Forgotten(times);
     }
 
     private Found find(List<Hash> commitments) {

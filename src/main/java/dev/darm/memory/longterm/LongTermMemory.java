@@ -103,8 +103,8 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
 
     public record Standing(boolean all) {}
 
-    /** Which of these claims were forgotten from these passages at {@code time} or later; answered by the bodies' store. */
-    public record WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<BodyStore.Forgotten> replyTo)
+    /** Which of these claims were forgotten from the documents that they were read in; answered by the bodies' store. */
+    public record WereForgotten(List<ExtractedClaim> claims, ActorRef<BodyStore.Forgotten> replyTo)
             implements Command {}
 
     /** The life of a claim by its id or a commitment of it. */
@@ -269,8 +269,8 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             case GetSource(SourceScope source, ActorRef<SourceRecord> replyTo) -> replyTo.tell(core.of(source));
             case Stand(List<Hash> commitments, ActorRef<Standing> replyTo) ->
                 replyTo.tell(new Standing(commitments.stream().allMatch(core::stands)));
-            case WereForgotten(List<ExtractedClaim> claims, Instant time, ActorRef<BodyStore.Forgotten> replyTo) ->
-                bodies.tell(new BodyStore.WereForgotten(claims, time, replyTo));
+            case WereForgotten(List<ExtractedClaim> claims, ActorRef<BodyStore.Forgotten> replyTo) ->
+                bodies.tell(new BodyStore.WereForgotten(claims, replyTo));
             case GetStatistics(ActorRef<LongTermStatistics> replyTo) ->
                 replyTo.tell(core.statistics().lacking(Optional.ofNullable(lack.get(core.applied() + 1))));
             case GetTexts(long height, ActorRef<Texts> replyTo) -> replyTo.tell(new Texts(core.textsUpTo(height)));

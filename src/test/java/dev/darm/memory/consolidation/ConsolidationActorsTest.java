@@ -250,8 +250,8 @@ final class ConsolidationActorsTest {
 
     private boolean wereForgotten(ExtractedClaim claim, Instant time) {
         TestProbe<BodyStore.Forgotten> reply = kit.createTestProbe(BodyStore.Forgotten.class);
-        longTerm.orElseThrow().tell(new LongTermMemory.WereForgotten(List.of(claim), time, reply.getRef()));
-        return !reply.receiveMessage().claimIds().isEmpty();
+        longTerm.orElseThrow().tell(new LongTermMemory.WereForgotten(List.of(claim), reply.getRef()));
+        return !reply.receiveMessage().since(time).isEmpty();
     }
 
     private LongTermStatistics statistics() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.codec.Hash;
 import dev.darm.journal.SegmentLog;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.consolidation.Samples;
 import dev.darm.memory.consolidation.TestWorld;
 import dev.darm.sim.disk.TestDisk;
@@ -229,35 +230,51 @@ final class BodyKeysTest {
     }
 
     @Test
-    void whatWasForgottenFromAPassageIsKnownAfterARestartButNotReadable() throws IOException {
+    void whatWasForgottenFromADocumentIsKnownAfterARestartButNotReadable() throws IOException {
         TestDisk disk = new TestDisk();
         Hash claim = DOOMED.body().claim().id();
-        Hash passage = DOOMED.body().sources().getFirst().passage();
+        SourceRef source = DOOMED.body().sources().getFirst();
         long at = Samples.TIME.toEpochMilli();
         try (BodyKeys keys = open(disk)) {
             destroy(keys);
         }
         try (BodyKeys keys = open(disk)) {
-            assertThat(keys.forgottenSince(claim, passage, at)).isTrue();
-            assertThat(keys.forgottenSince(claim, passage, at + 1)).isFalse();
-            assertThat(keys.forgottenSince(claim, Hash.of("another passage"), at))
-                    .isFalse();
-            assertThat(keys.forgottenSince(Hash.of("another claim"), passage, at))
-                    .isFalse();
+            assertThat(keys.forgottenAt(claim, source)).hasValue(at);
+            assertThat(keys.forgottenAt(claim, elsewhere(source.uri()))).hasValue(at);
+            assertThat(keys.forgottenAt(claim, elsewhere("another.md"))).isEmpty();
+            assertThat(keys.forgottenAt(Hash.of("another claim"), source)).isEmpty();
         }
         assertNowhere(disk, claim.toBytes());
-        assertNowhere(disk, passage.toBytes());
+        assertNowhere(disk, Hash.of(source.uri()).toBytes());
+    }
+
+    @Test
+    void theMarksThatAnEarlierBuildMadeOfPassagesStillCount() throws IOException {
+        Hash claim = DOOMED.body().claim().id();
+        SourceRef source = DOOMED.body().sources().getFirst();
+        try (BodyKeys keys = open(new TestDisk())) {
+            keys.destroy(List.of(new BodyKeys.Doomed(DOOMED.commitment(), 7, Optional.empty())));
+
+            keys.adopt(List.of(new Marks(
+                    DOOMED.commitment(), Hash.ZERO, List.of(Marks.mark(Hash.ZERO, claim, source.passage())))));
+
+            assertThat(keys.forgottenAt(claim, source)).hasValue(7);
+        }
+    }
+
+    private static SourceRef elsewhere(String uri) {
+        return new SourceRef(uri, 9, Hash.of("another passage"));
     }
 
     @Test
     void theMarksOfAnotherNodeCountAfterARestartAndAfterMoreIsDestroyed() throws IOException {
         TestDisk disk = new TestDisk();
         Hash claim = DOOMED.body().claim().id();
-        Hash passage = DOOMED.body().sources().getFirst().passage();
+        SourceRef source = DOOMED.body().sources().getFirst();
         Marks given = Marks.of(DOOMED.commitment(), Hash.of("the secret of another node"), DOOMED.body());
         try (BodyKeys keys = open(disk)) {
             keys.adopt(List.of(given));
-            assertThat(keys.forgottenAt(claim, passage))
+            assertThat(keys.forgottenAt(claim, source))
                     .as("no tombstone names it")
                     .isEmpty();
 
@@ -266,11 +283,11 @@ final class BodyKeysTest {
             keys.adopt(List.of(given, new Marks(DOOMED.commitment(), Hash.ZERO, List.of(Hash.ZERO))));
         }
         try (BodyKeys keys = open(disk)) {
-            assertThat(keys.forgottenAt(claim, passage)).hasValue(7);
+            assertThat(keys.forgottenAt(claim, source)).hasValue(7);
             keys.destroy(List.of(new BodyKeys.Doomed(Hash.of("another body"), 8, Optional.empty())));
         }
         try (BodyKeys keys = open(disk)) {
-            assertThat(keys.forgottenAt(claim, passage)).hasValue(7);
+            assertThat(keys.forgottenAt(claim, source)).hasValue(7);
             assertThat(keys.marks(DOOMED.commitment())).contains(given);
         }
     }
