@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -36,9 +37,6 @@ import picocli.CommandLine.Spec;
         })
 final class RecallCommand implements Callable<Integer> {
 
-    /** As many as a node gives. */
-    private static final int MOST = 30;
-
     @Spec
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
@@ -50,7 +48,7 @@ final class RecallCommand implements Callable<Integer> {
             names = {"-k", "--most"},
             paramLabel = "N",
             defaultValue = "10",
-            description = "Show at most so many, 1 to " + MOST + " (default: ${DEFAULT-VALUE}).")
+            description = "Show at most so many, 1 to " + GatewayPort.MOST_FOUND + " (default: ${DEFAULT-VALUE}).")
     int most;
 
     @Option(
@@ -75,8 +73,8 @@ final class RecallCommand implements Callable<Integer> {
     public Integer call() {
         String text = String.join(" ", words).strip();
         if (text.isEmpty()) throw new Failure(ExitCode.USAGE, "the text is empty; expected at least one word");
-        if (most < 1 || most > MOST)
-            throw new Failure(ExitCode.USAGE, "-k is %d; expected 1 to %d".formatted(most, MOST));
+        if (most < 1 || most > GatewayPort.MOST_FOUND)
+            throw new Failure(ExitCode.USAGE, "-k is %d; expected 1 to %d".formatted(most, GatewayPort.MOST_FOUND));
         ObjectNode body = NodeApi.JSON.createObjectNode().put("text", text).put("most", most);
         source = source.map(name -> FedInput.source(name, target.api()));
         source.ifPresent(name -> body.put("source", name));

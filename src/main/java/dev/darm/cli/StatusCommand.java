@@ -88,6 +88,8 @@ final class StatusCommand implements Callable<Integer> {
                 line(status.get(), out);
                 if (!status.get().path("ready").asBoolean())
                     api.whyNotReady(address).ifPresent(why -> out.println("           " + why));
+                if (status.get().hasNonNull("clock"))
+                    out.println("           " + status.get().path("clock").asText());
             }
         }
         if (answers.isEmpty()) throw target.silence();

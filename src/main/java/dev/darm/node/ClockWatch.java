@@ -86,7 +86,6 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private Deadline next = Deadline.PASSED;
     private long round;
     private boolean jumped;
-    private boolean disagree;
 
     /**
      * @param nodes how many the deployment has
@@ -204,17 +203,14 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
         Instant now = clock.now();
         readings.put(node, new Reading(Duration.between(now, clock.machine()), Duration.ZERO));
         Optional<Duration> offset = clocks.judge(readings.values(), now, world.elapsed());
-        if (offset.isEmpty() != disagree) {
-            disagree = offset.isEmpty();
-            if (disagree)
-                getContext()
-                        .getLog()
-                        .warn(
-                                "the clocks of {} tell different times, and none has a majority; this node goes by {}:"
-                                        + " set them right",
-                                readings.keySet(),
-                                now);
-        }
+        if (offset.isEmpty() && !clock.isDisputed())
+            getContext()
+                    .getLog()
+                    .warn(
+                            "the clocks of {} tell different times, and none has a majority; this node goes by {}: set them right",
+                            readings.keySet(),
+                            now);
+        clock.dispute(offset.isEmpty());
         if (offset.isEmpty()) return;
         boolean differs = offset.get().abs().compareTo(SteadyClock.JUMP) > 0;
         if (differs)

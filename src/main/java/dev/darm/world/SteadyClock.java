@@ -2,6 +2,8 @@ package dev.darm.world;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +18,9 @@ public final class SteadyClock {
     /** By how much clocks may differ and still tell the same time. */
     public static final Duration JUMP = Duration.ofSeconds(2);
 
+    /** Nobody need be told of a machine whose clock is off by no more. */
+    private static final Duration HARMLESS = Duration.ofMinutes(1);
+
     private final Supplier<Instant> machine;
     private final LongSupplier nanoTime;
     private final LongSupplier asleep;
@@ -26,6 +31,7 @@ public final class SteadyClock {
     private boolean jumped;
     private boolean agreed;
     private boolean doubted;
+    private boolean disputed;
 
     /** A clock that begins with what {@code machine} reads; {@code nanoTime} is the machine's monotonic clock. */
     public SteadyClock(Supplier<Instant> machine, LongSupplier nanoTime) {
@@ -102,6 +108,28 @@ public final class SteadyClock {
     /** Whether it does so still. What must be later than what others have dated is not to be dated until then. */
     public synchronized boolean isInDoubt() {
         return doubted;
+    }
+
+    /** Says whether the clocks of the nodes told different times when they were last asked, with a majority for none. */
+    public synchronized void dispute(boolean differ) {
+        disputed = differ;
+    }
+
+    public synchronized boolean isDisputed() {
+        return disputed;
+    }
+
+    /** What an operator should set right, in words; empty while the machine's clock tells the time that the nodes go by. */
+    public synchronized Optional<String> trouble() {
+        Instant now = now();
+        Instant read = machine();
+        if (disputed)
+            return Optional.of(
+                    "the clocks of the nodes tell different times, and none has a majority; this node goes by %s: set them right"
+                            .formatted(now.truncatedTo(ChronoUnit.SECONDS)));
+        if (Duration.between(now, read).abs().compareTo(HARMLESS) <= 0) return Optional.empty();
+        return Optional.of("the clock of its machine reads %s, and the node goes by %s: give the machine a time server"
+                .formatted(read.truncatedTo(ChronoUnit.SECONDS), now.truncatedTo(ChronoUnit.SECONDS)));
     }
 
     static boolean isJump(Duration difference) {

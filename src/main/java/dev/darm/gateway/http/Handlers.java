@@ -60,7 +60,6 @@ final class Handlers {
     private static final String RECALL_BODY =
             "{\"text\": \"…\", \"most\": 10, \"quick\": false, \"source\": \"notes/\", \"project\": \"…\", \"tier\": \"ltm\", \"standing\":"
                     + " \"held\", \"since\": \"2026-03-04\"}, all but the text as needed";
-    private static final int MOST_FOUND = 30;
     private static final int USUAL_FOUND = 10;
     private static final String ASK_BODY = "{\"question\": \"…\", \"after\": [\"<an earlier question>\", …]}";
 
@@ -323,7 +322,8 @@ final class Handlers {
         ObjectNode object = Json.object(body.toArray(), ASK_BODY);
         Json.onlyFields(object, Filters.fieldsOfSearchAnd("question", "after", "difficulty", "budget"), ASK_BODY);
         String asked = words(object, "question", ASK_BODY);
-        String question = Topic.resolve(asked, AgendaQuery.isAskedBy(asked) ? List.of() : before(object));
+        List<String> before = before(object);
+        String question = before.isEmpty() || AgendaQuery.isAskedBy(asked) ? asked : Topic.resolve(asked, before);
         MemoryFilter filter = filter(object, ASK_BODY);
         return port().ask(question, filter, ModelBodies.terms(object)).thenCompose(answer -> {
             askers.got(caller, answer.id());
@@ -423,8 +423,9 @@ final class Handlers {
         ObjectNode object = Json.object(body.toArray(), RECALL_BODY);
         Json.onlyFields(object, Filters.fieldsOfSearchAnd("text", "most", "quick"), RECALL_BODY);
         JsonNode most = object.path("most");
-        if (!most.isMissingNode() && !(most.isInt() && most.asInt() >= 1 && most.asInt() <= MOST_FOUND))
-            throw Refusal.badRequest("bad-most", "most is " + most, "a whole number from 1 to " + MOST_FOUND);
+        if (!most.isMissingNode() && !(most.isInt() && most.asInt() >= 1 && most.asInt() <= GatewayPort.MOST_FOUND))
+            throw Refusal.badRequest(
+                    "bad-most", "most is " + most, "a whole number from 1 to " + GatewayPort.MOST_FOUND);
         if (object.has("quick") && !object.path("quick").isBoolean())
             throw Refusal.badRequest("bad-quick", "quick is " + object.path("quick"), "true or false");
         return port().recall(

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface GatewayPort {
 
+    /** So many finds one {@link #recall} gives at most. */
+    int MOST_FOUND = 30;
+
     /** The kinds of shards that a node has. */
     List<String> SHARDED = List.of("short-term-memory", "cache");
 
@@ -37,7 +40,7 @@ public interface GatewayPort {
     /**
      * Finds claims that have to do with {@code text}.
      *
-     * @param most 1 to 30; the best come first
+     * @param most 1 to {@link #MOST_FOUND}; the best come first
      * @param quick whether to go by words and vectors alone where a reranker runs, which takes a tenth of the time
      */
     CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter);
@@ -413,6 +416,7 @@ public interface GatewayPort {
      * How the node does.
      *
      * @param waiting why the chain does not move, in words; absent when it moves or has nothing to do
+     * @param clock what is wrong with the time, in words; absent when nothing is
      * @param learning what was fed and is not known yet
      * @param encoder that makes vectors here, with the version of its corpus statistics
      * @param counts entries by store and other counters, by name
@@ -435,6 +439,7 @@ public interface GatewayPort {
             int round,
             String step,
             @Nullable String waiting,
+            @Nullable String clock,
             LearningView learning,
             String encoder,
             Map<String, Long> counts) {}

@@ -70,6 +70,7 @@ record StatusViews(
                 ledger.round(),
                 ledger.step(),
                 look.standstill().orElse(waiting(ledger, counts)),
+                world.clock().trouble().orElse(null),
                 learning,
                 look.recall().map(RecallStatistics::encoder).orElse("unknown, for recall does not answer"),
                 counts);

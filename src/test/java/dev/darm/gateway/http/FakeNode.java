@@ -283,6 +283,7 @@ public final class FakeNode implements GatewayPort {
                 0,
                 "NEW_HEIGHT",
                 null,
+                null,
                 new LearningView(2, 30, 60L),
                 "ngram-512/0",
                 Map.of("ltm", 1L)));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +93,36 @@ class ComingBackSimTest {
                     .hasSameSizeAs(NAMES)
                     .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
         });
+    }
+
+    @Test
+    void whatWasForgottenStaysSoWhileItsDocumentGoesOnSayingIt() {
+        FourNodes.run(fleet -> {
+            feedAll(fleet, "n1", "%1$s plays the oboe. %1$s owns a canoe.");
+            for (FindView one : recall(fleet, "n1", "oboe"))
+                PortCalls.of(fleet, fleet.node("n1"), port -> port.forget(one.id(), GatewayPort.Reason.REQUESTED));
+
+            feedAll(fleet, "n2", "%1$s plays the oboe. %1$s owns a kayak.");
+            assertThat(recall(fleet, "n3", "kayak")).hasSameSizeAs(NAMES);
+            assertThat(recall(fleet, "n3", "oboe")).isEmpty();
+
+            comeBackEmpty(fleet, "n2");
+            pass(fleet, 120);
+            assertThat(recall(fleet, "n2", "oboe")).isEmpty();
+
+            // a note that was deleted and is written again says it anew, and later edits keep it
+            feedAll(fleet, "n3", "");
+            feedAll(fleet, "n3", "%1$s plays the oboe. %1$s owns a raft.");
+            feedAll(fleet, "n1", "%1$s plays the oboe. %1$s owns a yacht.");
+            assertThat(recall(fleet, "n4", "oboe"))
+                    .hasSameSizeAs(NAMES)
+                    .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    private static void feedAll(Fleet fleet, String node, String text) {
+        NAMES.forEach(name -> FourNodes.feed(fleet, node, name + ".md", text.formatted(name)));
+        pass(fleet, 20);
     }
 
     @Test
@@ -197,6 +228,32 @@ class ComingBackSimTest {
             assertThat(recall(fleet, "n3", "canoe")).hasSize(NAMES.size() - 1);
             assertThat(recall(fleet, "n3", "oboe")).isEmpty();
         });
+    }
+
+    @Test
+    void theStatusOfANodeSaysWhatIsWrongWithItsClockUntilThatIsSetRight() {
+        FourNodes.run(fleet -> {
+            long hour = Duration.ofHours(1).toNanos();
+            fleet.node("n4").time().jump(hour);
+            pass(fleet, 15);
+            assertThat(clock(fleet, "n4")).contains("give the machine a time server");
+            assertThat(clock(fleet, "n1")).isNull();
+
+            for (String node : List.of("n3", "n4")) fleet.node(node).crash();
+            fleet.node("n3").time().jump(hour);
+            for (String node : List.of("n3", "n4")) start(fleet, node);
+            pass(fleet, 120);
+            assertThat(clock(fleet, "n1")).contains("none has a majority");
+
+            for (String node : List.of("n3", "n4")) fleet.node(node).time().jump(-hour);
+            pass(fleet, 150);
+            for (SimulatedNode node : fleet.nodes())
+                assertThat(clock(fleet, node.name())).as(node.name()).isNull();
+        });
+    }
+
+    private static @Nullable String clock(Fleet fleet, String node) {
+        return PortCalls.of(fleet, fleet.node(node), GatewayPort::status).clock();
     }
 
     @Test
