@@ -76,6 +76,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <lib-recur.version>0.17.1</lib-recur.version>
     <archunit.version>1.4.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <h2.version>2.4.240</h2.version>
@@ -212,6 +213,7 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.dmfs</groupId><artifactId>lib-recur</artifactId><version>${lib-recur.version}</version><scope>test</scope></dependency>
     <!-- applications in the simulator have it -->
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><scope>test</scope></dependency>
     <!-- what the simulator's speed is measured against; its schedule needs none of what its jar asks for -->

@@ -36,7 +36,7 @@ final class Recurrence {
         String unit = UNITS.get(parts.getOrDefault("FREQ", ""));
         try {
             if (unit != null && KNOWN.containsAll(parts.keySet()))
-                return every(unit, parts) + days(unit, parts, start) + end(parts, start);
+                return every(unit, parts) + days(unit, parts, start) + end(parts, start) + weeks(unit, parts);
         } catch (RuntimeException noWords) {
             // given as it is written
         }
@@ -52,10 +52,10 @@ final class Recurrence {
         String weekdays = parts.getOrDefault("BYDAY", "");
         String days = parts.getOrDefault("BYMONTHDAY", "");
         String months = parts.getOrDefault("BYMONTH", "");
-        if (parts.containsKey("BYSETPOS")) {
-            if (!WEEKDAY.matcher(weekdays).matches()) throw new IllegalArgumentException(weekdays);
-            weekdays = parts.get("BYSETPOS") + weekdays;
-        }
+        String position = parts.getOrDefault("BYSETPOS", "");
+        // it counts within the unit, and the words within a month
+        if (!position.isEmpty() && !unit.equals("month") && !(unit.equals("year") && months.matches("\\d+")))
+            throw new IllegalArgumentException("a position in no one month");
         if (weekdays.isEmpty() && days.isEmpty()) {
             if (unit.equals("week")) weekdays = start.at().getDayOfWeek().name().substring(0, 2);
             if (unit.equals("month") || unit.equals("year"))
@@ -67,6 +67,10 @@ final class Recurrence {
         if (unit.equals("year") && months.isEmpty()) throw new IllegalArgumentException("in no month");
         UnaryOperator<String> month =
                 number -> Month.of(Integer.parseInt(number)).getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+        if (!position.isEmpty()) {
+            String kind = anyOf(weekdays);
+            return list(" on ", position, at -> ordinal(at) + " " + kind) + list(" in ", months, month);
+        }
         if (days.matches("\\d+") && months.matches("\\d+")) return " on " + days + " " + month.apply(months);
         return list(" on ", weekdays, Recurrence::weekday)
                 + list(" on ", days, day -> day.startsWith("-") ? ordinal(day) + " day" : "day " + day)
@@ -81,12 +85,46 @@ final class Recurrence {
     private static String weekday(String written) {
         Matcher day = WEEKDAY.matcher(written);
         if (!day.matches()) throw new IllegalArgumentException(written);
-        String name = Stream.of(DayOfWeek.values())
-                .filter(one -> one.name().startsWith(day.group(2)))
-                .findFirst()
-                .orElseThrow()
-                .getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+        String name = name(day(day.group(2)));
         return day.group(1) == null ? name : ordinal(day.group(1)) + " " + name;
+    }
+
+    /** "weekday", "Saturday or Sunday". */
+    private static String anyOf(String weekdays) {
+        List<DayOfWeek> days = daysOf(weekdays);
+        if (days.size() == DayOfWeek.values().length) return "day";
+        if (days.size() == 5 && days.getLast() == DayOfWeek.FRIDAY) return "weekday";
+        return days.stream().map(Recurrence::name).collect(Collectors.joining(" or "));
+    }
+
+    /** Said only where it gives other days than weeks that begin on Monday. */
+    private static String weeks(String unit, Map<String, String> parts) {
+        if (!unit.equals("week") || parts.getOrDefault("INTERVAL", "1").equals("1") || !parts.containsKey("BYDAY"))
+            return "";
+        DayOfWeek begin = day(parts.getOrDefault("WKST", "MO"));
+        List<DayOfWeek> days = daysOf(parts.get("BYDAY"));
+        return days.getFirst().compareTo(begin) < 0 && days.getLast().compareTo(begin) >= 0
+                ? ", in weeks from " + name(begin) + " on"
+                : "";
+    }
+
+    private static List<DayOfWeek> daysOf(String weekdays) {
+        return Stream.of(weekdays.split(",", -1))
+                .map(Recurrence::day)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static DayOfWeek day(String letters) {
+        return Stream.of(DayOfWeek.values())
+                .filter(one -> one.name().substring(0, 2).equals(letters))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String name(DayOfWeek day) {
+        return day.getDisplayName(TextStyle.FULL, Locale.ENGLISH);
     }
 
     private static String ordinal(String written) {

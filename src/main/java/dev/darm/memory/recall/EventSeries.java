@@ -8,7 +8,9 @@ import java.time.MonthDay;
 import java.time.YearMonth;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event that repeats, read back from the row that an event of a calendar became: "Date: first on Tuesday, 1 September 2026; Repeats: every 2 weeks on Tuesday until 7
- * April 2027, but not on 5 January 2027". The days are those of RFC 5545, 3.3.10, with weeks that begin on Monday.
+ * April 2027, but not on 5 January 2027". The days are those of RFC 5545, 3.3.10, with weeks that begin on Monday unless the row says otherwise.
  */
 final class EventSeries {
 
@@ -42,7 +44,7 @@ final class EventSeries {
     private static final int LONGEST = 31;
 
     private static final Pattern RULE = Pattern.compile(
-            "every (?:(?<interval>[1-9]\\d{0,3}) )?(?<unit>day|week|month|year)s?(?: on (?<days>[^,]+?))?(?: in (?<months>[^,]+?))?(?: until (?<until>[^,]++))?(?:, (?<count>\\d{1,6}) times in all)?(?=,|$)");
+            "every (?:(?<interval>[1-9]\\d{0,3}) )?(?<unit>day|week|month|year)s?(?: on (?<days>[^,]+?))?(?: in (?<months>[^,]+?))?(?: until (?<until>[^,]++))?(?:, (?<count>\\d{1,6}) times in all)?(?:, in weeks from (?<begin>\\p{L}++) on)?(?=,|$)");
 
     private static final Pattern EXCEPTION = Pattern.compile(
             "(also on|only before|but not on|at another time on) ((?:\\d|(?<=\\d) \\p{L}++ |, (?=\\d))++)");
@@ -50,7 +52,7 @@ final class EventSeries {
     private static final List<String> ORDINALS = List.of("first", "second", "third", "fourth", "fifth");
 
     private static final Pattern ONE_DAY = Pattern.compile(
-            "day (?<date>\\d{1,2})|(?<birthday>\\d{1,2}) (?<month>\\p{L}++)|(?:the (?:(?<nth>first|second|third|fourth|fifth) )?(?<last>last )?)?(?<name>\\p{L}*day)");
+            "day (?<date>\\d{1,2})|(?<birthday>\\d{1,2}) (?<month>\\p{L}++)|(?:the (?:(?<nth>first|second|third|fourth|fifth) )?(?<last>last )?)?(?<name>\\p{L}*day(?: or \\p{L}+day){0,5})");
 
     /** A series with a number of times is followed for so many days. */
     private static final int MOST_DAYS = 20_000;
@@ -173,34 +175,52 @@ final class EventSeries {
         List<Month> months = listed(rule.group("months")).stream()
                 .flatMap(name -> named(Month.values(), name).stream())
                 .toList();
+        DayOfWeek begin = named(DayOfWeek.values(), rule.group("begin")).orElse(DayOfWeek.MONDAY);
         return day -> (months.isEmpty() || months.contains(day.getMonth()))
                 && (days.isEmpty() || days.stream().anyMatch(one -> one.test(day)))
-                && first.map(start -> between(start, day, rule.group("unit")) % interval == 0)
+                && first.map(start -> between(start, day, rule.group("unit"), begin) % interval == 0)
                         .orElse(true);
     }
 
-    private static long between(LocalDate start, LocalDate day, String unit) {
+    private static long between(LocalDate start, LocalDate day, String unit, DayOfWeek begin) {
         return switch (unit) {
             case "day" -> ChronoUnit.DAYS.between(start, day);
-            case "week" -> ChronoUnit.WEEKS.between(start.with(DayOfWeek.MONDAY), day.with(DayOfWeek.MONDAY));
+            case "week" ->
+                ChronoUnit.WEEKS.between(
+                        start.with(TemporalAdjusters.previousOrSame(begin)),
+                        day.with(TemporalAdjusters.previousOrSame(begin)));
             case "month" -> ChronoUnit.MONTHS.between(YearMonth.from(start), YearMonth.from(day));
             default -> day.getYear() - start.getYear();
         };
     }
 
-    /** "Tuesday", "the second last Friday", "day 15", "the last day", "9 August". */
+    /** "Tuesday", "the second last Friday", "day 15", "the last day", "the first Saturday or Sunday", "9 August". */
     private static Predicate<LocalDate> day(String words) {
         Matcher one = ONE_DAY.matcher(words);
         if (!one.matches()) return _ -> false;
         if (one.group("date") != null) return day -> day.getDayOfMonth() == Integer.parseInt(one.group("date"));
         if (one.group("birthday") != null) return day -> birthday(one).equals(Optional.of(MonthDay.from(day)));
-        Optional<DayOfWeek> weekday = named(DayOfWeek.values(), one.group("name"));
+        Set<DayOfWeek> among = among(one.group("name"));
+        Predicate<LocalDate> counts = day -> among.contains(day.getDayOfWeek());
         boolean backwards = one.group("last") != null;
-        int nth = one.group("nth") != null ? ORDINALS.indexOf(one.group("nth")) : backwards ? 0 : -1;
-        return day -> {
-            int before = backwards ? day.lengthOfMonth() - day.getDayOfMonth() : day.getDayOfMonth() - 1;
-            return weekday.map(is -> is == day.getDayOfWeek() && (nth < 0 || before / 7 == nth))
-                    .orElse(before == nth);
+        if (one.group("nth") == null && !backwards) return counts;
+        int before = one.group("nth") == null ? 0 : ORDINALS.indexOf(one.group("nth"));
+        return counts.and(day -> (backwards
+                                ? day.plusDays(1).datesUntil(day.with(TemporalAdjusters.firstDayOfNextMonth()))
+                                : day.withDayOfMonth(1).datesUntil(day))
+                        .filter(counts)
+                        .count()
+                == before);
+    }
+
+    private static Set<DayOfWeek> among(String names) {
+        return switch (names) {
+            case "day" -> EnumSet.allOf(DayOfWeek.class);
+            case "weekday" -> EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY);
+            default ->
+                Stream.of(names.split(" or "))
+                        .flatMap(name -> named(DayOfWeek.values(), name).stream())
+                        .collect(Collectors.toSet());
         };
     }
 
