@@ -81,6 +81,11 @@ final class HtmlTable {
                 || beginsWithAmounts(rest)
                 || hasHeadsAtTheSide(rest);
         int heads = headless ? 0 : heads(rest);
+        for (int at = heads; !headless && at + 1 < rest.size(); at++)
+            if (rest.get(at).isOneCell()
+                    && !rest.get(at + 1).isOneCell()
+                    && TableGrid.namesRows(rest.get(at).own().getFirst()))
+                rest.set(at, rest.get(at).asTitle());
         if (titled) {
             if (headless) rest.replaceAll(row -> row.isOneCell() ? row.asTitle() : row);
             rest.add(heads, rows.getFirst().asTitle());

@@ -92,8 +92,7 @@ final class Afterthoughts {
     private static String asides(String text) {
         return ASIDE.matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        IDLE.matcher(found.group("words")).matches()
-                                        || !followsASentence(text, found, "(" + found.group("words"))
+                        isIdle(found.group("words")) || !followsASentence(text, found, "(" + found.group("words"))
                                 ? found.group()
                                 : "\u2024" + found.group().substring(1)));
     }
@@ -102,7 +101,7 @@ final class Afterthoughts {
         String whole = found.group();
         if (found.group("stop") == null
                 && !VERDICT.matcher(found.group("words")).matches()) return whole;
-        if (IDLE.matcher(found.group("words")).matches() || !followsASentence(text, found)) return whole;
+        if (isIdle(found.group("words")) || !followsASentence(text, found)) return whole;
         return (whole.charAt(0) == '.' ? "\u2024" : "\uFF1F") + whole.substring(1);
     }
 

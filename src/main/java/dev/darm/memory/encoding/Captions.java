@@ -51,6 +51,10 @@ final class Captions {
     private static final Pattern SPEAKER = Pattern.compile(
             "\\*\\*(?<name>\\p{Lu}[\\p{L}.'-]{1,20}(?: \\p{Lu}[\\p{L}.'-]{1,20}){0,2})(?::\\*\\*|\\*\\*:) \\S.*");
 
+    /** Who reports what follows, as minutes name them: "@mira", "@mira and @tom:". */
+    private static final Pattern HANDLES =
+            Pattern.compile("(?<who>@\\w[\\w-]{1,38}+(?:(?:,| &| and| /)? @\\w[\\w-]{1,38}+){0,3}):?\\s*+");
+
     /** By the index of the line from which each holds; blank behind one. */
     private final TreeMap<Integer, String> from = new TreeMap<>();
 
@@ -147,11 +151,13 @@ final class Captions {
         return FIRST_NAME.matcher(word).matches() && !CommonWords.has(word.toLowerCase(Locale.ROOT));
     }
 
-    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a question, a name before a dash, or a few words that state nothing. */
+    /** The words by which a {@code line} of Markdown that stands alone heads the list below it: bold print, a handle, a question, a name before a dash, or a few words that state nothing. */
     static Optional<String> ofList(String line) {
         Matcher bold = BOLD_LINE.matcher(line);
         if (bold.matches() && !bold.group(2).contains(bold.group(1)))
             return Optional.of(MarkdownInline.plain(bold.group(2)).strip());
+        Matcher handles = HANDLES.matcher(line);
+        if (handles.matches()) return Optional.of(handles.group("who"));
         Matcher question = QUESTION.matcher(line);
         if (question.matches() && question.group("plain") != null)
             return Optional.of(unlessDated(MarkdownInline.plain(question.group("plain"))));

@@ -40,6 +40,12 @@ final class Latex {
     private static final Pattern WORDS =
             Pattern.compile("(?:\\\\(?:text\\w\\w|emph|mbox)\\{)?([^\\\\{}#$%]{1,100})}?(?:\\\\xspace)?");
 
+    /** A link or another command within one of the author's own. */
+    private static final Pattern WITHIN =
+            Pattern.compile("\\\\(?:href\\{[^{}]*+}|url)\\{(?<shown>[^{}]*+)}|\\\\(?<name>[a-zA-Z]++)(?:\\{})?");
+
+    private static final Pattern WHOLE_LINE = Pattern.compile("\\{[^{}\\n]{1,200}+} *+\\n\\s*+(?![\\p{Ll},;])");
+
     private static final Pattern NUMBERED = Pattern.compile("\\{\\d{1,2}[a-z]?}\\{\\p{Lu}\\p{Ll}");
     private static final Pattern ONLY_A_SECTION = Pattern.compile("\\\\(\\w++)\\*?\\{#1}");
 
@@ -282,7 +288,7 @@ final class Latex {
             case "sout", "st" -> between("~~", "~~");
             // an initial and the rest of its word
             case "lettrine" -> write(argument() + argument());
-            case "footnote" -> between(" (", ")");
+            case "footnote", "sidenote", "marginnote", "marginpar" -> between(" (", ")");
             case "enquote" -> between("\u201C", "\u201D");
             case "SI", "qty" -> write(argument() + " " + LatexSigns.unit(argument()));
             case "multicolumn" -> {
@@ -298,6 +304,9 @@ final class Latex {
         else if (levels.containsKey(name)) section(levels.get(name));
         // a paragraph of statutes in KOMA-Script's scrjura
         else if (name.equals("Clause") && source.startsWith("{title=", at)) section(SECTIONS.size() - 1);
+        // Tufte's classes have it in the place of a subsection, or for the first words of a paragraph
+        else if (name.equals("newthought")
+                && WHOLE_LINE.matcher(source).region(at, source.length()).lookingAt()) section(SECTIONS.size() - 1);
         else if (SILENT.contains(name)) arguments();
         else if (macros.containsKey(name)) expand(name, macros.get(name));
         else if (LatexSigns.of(name).isPresent()) {
@@ -348,7 +357,11 @@ final class Latex {
         String meaning = arguments().strip();
         Matcher section = ONLY_A_SECTION.matcher(meaning);
         if (section.matches() && levels.containsKey(section.group(1))) levels.put(name, levels.get(section.group(1)));
-        Matcher words = WORDS.matcher(meaning);
+        Matcher words = WORDS.matcher(WITHIN.matcher(meaning)
+                .replaceAll(inner -> Matcher.quoteReplacement(
+                        inner.group("shown") != null
+                                ? inner.group("shown")
+                                : macros.getOrDefault(inner.group("name"), inner.group()))));
         if (words.matches()) macros.put(name, words.group(1).replace('~', ' '));
     }
 

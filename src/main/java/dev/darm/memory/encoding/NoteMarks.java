@@ -58,6 +58,11 @@ final class NoteMarks {
             card-last-reviewed logseq.order-list-type background-color query-table query-properties
             """);
 
+    /** When a task came into a state, in milliseconds. */
+    private static final Pattern STAMP = Pattern.compile("(?i)(?:" + STATES + "): \\d{13}");
+
+    private static final Pattern SIZE_OF_A_PICTURE = Pattern.compile("(?<=\\))\\{:(?:height|width) [^{}]{1,60}}");
+
     private NoteMarks() {}
 
     /** The call-out that a quoted {@code line} opens. */
@@ -83,6 +88,7 @@ final class NoteMarks {
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches()) return "";
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);
+        if (text.contains("){:")) text = SIZE_OF_A_PICTURE.matcher(text).replaceAll("");
         if (text.contains("- #+")) text = HINT_AS_ITEM.matcher(text).replaceFirst("$1Note:");
         if (text.contains("# ")) text = TASK_AS_HEADING.matcher(text).replaceFirst("$1");
         return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
@@ -122,9 +128,15 @@ final class NoteMarks {
         if (line.indexOf(":: ") < 0) return line;
         Matcher field = FIELD.matcher(line);
         if (field.matches())
-            return OF_THE_PROGRAM.contains(field.group(2).toLowerCase(Locale.ROOT))
-                    ? ""
-                    : field.group(1) + field.group(2) + ": " + field.group(3);
+            return field(field.group(1), field.group(2), field.group(3).strip());
         return INLINE_FIELD.matcher(line).replaceAll("($1: $2)");
+    }
+
+    /** An indented one is a property of the item above, and must not pass for more of its words. */
+    private static String field(String margin, String key, String value) {
+        String pair = key + ": " + value;
+        if (OF_THE_PROGRAM.contains(key.toLowerCase(Locale.ROOT))
+                || STAMP.matcher(pair).matches()) return "";
+        return margin + (margin.isBlank() && !margin.isEmpty() ? "(" + pair + ")" : pair);
     }
 }

@@ -23,7 +23,15 @@ final class RowGroups {
     private static final Pattern GROUP = Pattern.compile("[*_\\[]*+[\\p{L}\\p{N}].{1," + LONGEST + "}");
     private static final Pattern TOTAL = Pattern.compile("(?i)[*_]*+(?:total|sum|subtotal|summe|gesamt)");
 
+    private static final Pattern YEAR = Pattern.compile("(?:19|20)\\d\\d");
+
     private RowGroups() {}
+
+    static boolean mayName(String words) {
+        return words.length() <= LONGEST
+                && (words.chars().anyMatch(Character::isLetter)
+                        || YEAR.matcher(words).matches());
+    }
 
     /**
      * Their names by the index of their line, in the table from {@code head} to {@code to}: those that alone are in bold print; or all, where the head is such a row itself, or where the table begins with one and each
@@ -44,7 +52,7 @@ final class RowGroups {
                 continue;
             }
             String name = MarkdownInline.plain(cells.getFirst()).strip();
-            if (at + 1 == to || name.length() > LONGEST || name.chars().noneMatch(Character::isLetter)) continue;
+            if (at + 1 == to || !mayName(name) || !stands && YEAR.matcher(name).matches()) continue;
             if (isName(PassageBlocks.cells(lines.get(at + 1))) && at > from) continue;
             all.put(at, name);
             if (stands) bold.put(at, name);

@@ -215,12 +215,15 @@ final class ShortLines {
                 && LeadIns.isValue(MarkdownInline.plain(lines.get(at)));
     }
 
-    /** Whether a paragraph begins with a term in bold print on a line of its own, and goes on with what that is. */
+    /** Whether a paragraph or an item begins with a term in bold print on a line of its own, and goes on with what that is. */
     private boolean isTerm(int at) {
-        return beginsAParagraph(at)
+        int mark = BlockMarks.listMark(lines.get(at));
+        return (mark > 0 || beginsAParagraph(at))
                 && at + 1 < lines.size()
-                && TERM.matcher(lines.get(at)).matches()
-                && DEFINITION.matcher(lines.get(at + 1)).lookingAt()
+                && TERM.matcher(lines.get(at).substring(mark)).matches()
+                && DEFINITION
+                        .matcher(mark > 0 ? lines.get(at + 1).stripLeading() : lines.get(at + 1))
+                        .lookingAt()
                 && BlockMarks.listMark(lines.get(at + 1)) == 0;
     }
 

@@ -24,6 +24,12 @@ public final class TableGrid {
     private List<Cell> above = List.of();
     private List<Cell> row = new ArrayList<>();
 
+    /** Whether a cell over all columns names the rows below it, as "Discontinued" and "2016" do. A sentence is mostly a remark on the row above. */
+    public static boolean namesRows(String cell) {
+        String words = MarkdownInline.plain(cell).strip();
+        return RowGroups.mayName(words) && !Assertion.closed(words) && !Assertion.states(words);
+    }
+
     /**
      * Adds a cell to the open row; those beyond {@value #MOST_COLUMNS} columns are left out.
      *

@@ -25,6 +25,10 @@ final class WikiText {
     private static final Pattern NO_TEXT = Pattern.compile(
             "(?i)\\[\\[(?:File|Image|Category):(?:[^\\[\\]]{1,500}+|\\[\\[[^\\[\\]]{0,200}]]){1,20}]]|<ref[^>]{0,200}/>|<ref[^>]{0,200}>.{0,2000}?</ref>|__[A-Z]+__|</?nowiki>");
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^|{}]{1,100}(?:\\|([^{}]{0,1000}))?}}");
+
+    /** The names that the words in a box for a hint or a warning have, where they have one. */
+    private static final Pattern OF_A_BOX = Pattern.compile("(?i)(^|\\|) *+(?:text|content|message|[1-9]) *+= *+");
+
     private static final Pattern PAGE = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,300}\\|)?([^\\[\\]]{1,300})]]");
     private static final Pattern LINK =
             Pattern.compile("\\[((?:https?|ftp|mailto):[^\\s\\]]{1,1000})(?: ([^\\]]{1,300}))?]");
@@ -215,7 +219,7 @@ final class WikiText {
         return new Cell(new StringBuilder(inline(has ? styled.group(2) : written)), has ? styled.group(1) : "");
     }
 
-    /** Of a template its values without a name stay, and the yes or no that one stands for. */
+    /** Of a template its values without a name stay, the words in its box, and the yes or no that one stands for. */
     private static String inline(String written) {
         if (written.length() > LONGEST_LINE) return written;
         String text = PAGE.matcher(NO_TEXT.matcher(written).replaceAll("")).replaceAll("$1");
@@ -227,7 +231,8 @@ final class WikiText {
                                 ? one.group().matches("(?i)..(?:yes|no|partial)..")
                                         ? one.group().replaceAll("[{}]", "")
                                         : ""
-                                : one.group(1)
+                                : OF_A_BOX.matcher(one.group(1))
+                                        .replaceAll("$1")
                                         .replaceAll("(?:^|\\|)[\\w -]{1,40}=[^|]*", "")
                                         .replace('|', ' ')));
         return EMPHASIS.matcher(text).replaceAll("").strip();

@@ -36,7 +36,7 @@ class EverydayFormatsTest {
         return SampleFiles.text(file, format(file));
     }
 
-    private static List<String> claims(String markdown) {
+    static List<String> claims(String markdown) {
         var read = (DocumentReader.Readable)
                 DocumentReader.read("a.md", markdown.getBytes(StandardCharsets.UTF_8), Instant.EPOCH);
         return read.parts().stream()
@@ -99,7 +99,7 @@ class EverydayFormatsTest {
             FREQ=MONTHLY;BYDAY=FR;BYSETPOS=-1                 ¦ every month on the last Friday
             FREQ=MONTHLY;BYMONTHDAY=15,-1                     ¦ every month on day 15 and the last day
             FREQ=DAILY;UNTIL=20260709T225959Z                 ¦ every day until 10 July 2026
-            FREQ=MONTHLY;BYDAY=MO,TU;BYSETPOS=1               ¦ by the rule FREQ=MONTHLY BYDAY=MO,TU BYSETPOS=1
+            FREQ=MONTHLY;BYDAY=MO,TU;BYSETPOS=1               ¦ every month on the first Monday or Tuesday
             FREQ=YEARLY;BYWEEKNO=20                           ¦ by the rule FREQ=YEARLY BYWEEKNO=20
             """)
     void aRuleOfRepetitionIsSaidInWordsOrAsItIs(String rule, String words) {
@@ -284,5 +284,15 @@ class EverydayFormatsTest {
         assertThat(text("a.ipynb", """
                 {"cells": [{"cell_type": "markdown", "source": ["# Power\\n", "It draws 9 W."]},
                            {"cell_type": "code", "source": "print(9)", "outputs": [{"text": "9"}]}]}""")).isEqualTo("# Power\nIt draws 9 W.\n\n```\nprint(9)\n```");
+    }
+
+    @Test
+    void aCellOfAWebPageOverAllColumnsNamesTheRowsBelowIt() throws Exception {
+        String page = "<table><tr><th>Model<th>RAM<th>Disk<tr><td>Wren<td>4 GB<td>64 GB"
+                + "<tr><td colspan=3>Discontinued<tr><td>Lark<td>8 GB<td>128 GB</table>";
+
+        assertThat(claims(text("a.html", page)))
+                .containsExactly(
+                        "Model: Wren; RAM: 4 GB; Disk: 64 GB", "Discontinued: Model: Lark; RAM: 8 GB; Disk: 128 GB");
     }
 }

@@ -90,4 +90,64 @@ class StrayMarksTest {
                 .singleElement()
                 .matches(passage -> passage.text().endsWith("\u2028"));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@mira\n", "@mira:\n", "@mira\n\n", "@mira and @tom\n"})
+    void aHandleAboveAListSaysWhoReportsIt(String handle) {
+        assertThat(ReadClaims.placed(
+                        "a.md",
+                        "# Standup\n\n" + handle
+                                + "- I have ordered the copper pipes.\n\nThe office closes at five.\n"))
+                .satisfiesExactly(
+                        hers -> assertThat(hers).contains("[Standup \u203A @mira", "copper"),
+                        nobodys -> assertThat(nobodys).contains("[Standup] The office"));
+    }
+
+    @Test
+    void thePropertiesOfAnItemOfLogseqAreNoneOfItsWords() {
+        assertThat(ReadClaims.texts("a.md", """
+                        - Pay the rent by transfer
+                          owner:: Mira
+                          done:: 1613660419789
+                        - ![a.png](../assets/a.png){:height 86, :width 62}
+                        - **Description**
+                          The soup has no nuts.
+                        """))
+                .containsExactly("Pay the rent by transfer (owner: Mira)", "Description: The soup has no nuts.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Discontinued", "2016"})
+    void aCellOverAllColumnsNamesTheRowsBelowIt(String name) {
+        String table =
+                "{|\n! Model !! RAM !! Disk\n|-\n| Wren || 4 GB || 64 GB\n|-\n|colspan=3|%s\n|-\n| Lark || 8 GB || 128 GB\n|}\n";
+
+        assertThat(ReadClaims.texts("a.mediawiki", table.formatted(name)))
+                .containsExactly(
+                        "Model: Wren; RAM: 4 GB; Disk: 64 GB", name + ": Model: Lark; RAM: 8 GB; Disk: 128 GB");
+        assertThat(ReadClaims.texts("a.mediawiki", table.formatted("It is sold only in Norway.")))
+                .contains("Model: Lark; RAM: 8 GB; Disk: 128 GB");
+    }
+
+    @Test
+    void theWordsInABoxOfAWikiAreKept() {
+        assertThat(ReadClaims.texts("a.mediawiki", "{{Warning|icon=stop|text=Never run the pump without water.}}\n"))
+                .containsExactly("Never run the pump without water.");
+    }
+
+    @Test
+    void commandsOfLatexStandForOthersAndForLinksAndANoteInTheMarginKeepsApart() {
+        assertThat(ReadClaims.placed("a.tex", """
+                        \\newcommand{\\boss}{Mira}\\newcommand{\\clerk}{\\boss}\\newcommand{\\desk}{\\href{https://example.org}{Booker}}
+                        \\newthought{Money}
+
+                        The cash is kept by \\clerk.
+
+                        \\newthought{All rooms}
+                        are booked\\marginnote{a week ahead} via \\desk.
+                        """))
+                .containsExactly(
+                        "4 [Money] The cash is kept by Mira.",
+                        "6 [Money] All rooms are booked (a week ahead) via Booker.");
+    }
 }
