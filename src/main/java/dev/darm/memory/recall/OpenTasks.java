@@ -59,7 +59,7 @@ public final class OpenTasks {
         return box.find() ? Optional.of(box.group(1).toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
-    /** Whether all below {@code heading} is to be done, unless it has boxes. */
+    /** Whether {@code heading} says that tasks follow. */
     static boolean headsTasks(String heading) {
         return MAY_BE_MARKED.in(heading) && LIST.matcher(heading).find();
     }

@@ -60,8 +60,11 @@ class TeamDoorTest {
 
     private static final String TASK = "Which port?";
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** On one thread: calls at the same moment would move the one scripted clock for each other, and seem dearer. */
     private static final ActorTestKit KIT = ActorTestKit.create(ConfigFactory.parseString(
-                    "akka.actor.provider = local, akka.loglevel = WARNING, darm.team.training.pause = 0s, darm.world.class = \""
+                    "akka.actor.default-dispatcher.fork-join-executor { parallelism-min = 1, parallelism-max = 1 }, "
+                            + "akka.actor.provider = local, akka.loglevel = WARNING, darm.team.training.pause = 0s, darm.world.class = \""
                             + NoOutside.class.getName() + "\"")
             .withFallback(ConfigFactory.defaultReference()));
 
@@ -247,17 +250,17 @@ class TeamDoorTest {
         if (taught) recall.expectMessage(new Recall.Answered(task, known.commitment()));
     }
 
-    /** Each call takes 100 ms of 8 watts, so 0.8 joules. Calls at the same moment on two threads move one clock, and then seem dearer. */
+    /** Each call takes 100 ms of 8 watts, so 0.8 joules. */
     @ParameterizedTest
-    @CsvSource({"joules = 1, 1, 1", "joules = 5, 2, 6", "calls = 1, 1, 1", "calls = 4, 4, 4"})
-    void aControlTakesTheBudgetOnceThoughItFirstFindsWhatAnAnswerCosts(String budget, int fewest, int most) {
+    @CsvSource({"joules = 1, 1", "joules = 5, 6", "calls = 1, 1", "calls = 4, 4"})
+    void aControlTakesTheBudgetOnceThoughItFirstFindsWhatAnAnswerCosts(String budget, int calls) {
         world.serve("small", call -> "ANSWER: 25520");
 
         TeamResult result =
                 done(run("budget { " + budget + " }", JSON.createObjectNode().put("alone", 2_000)));
 
         assertThat(result.answer()).isEqualTo("25520");
-        assertThat(world.hosts()).filteredOn("small"::equals).hasSizeBetween(fewest, most);
+        assertThat(world.hosts()).filteredOn("small"::equals).hasSize(calls);
         assertThat(result.cost().calls()).isEqualTo(world.calls.size());
     }
 
