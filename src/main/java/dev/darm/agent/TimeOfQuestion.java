@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.encoding.ValidTime;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.LastMeeting;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -63,6 +64,14 @@ record TimeOfQuestion(String question, Found.Context found) {
                         && seen.stream().anyMatch(one -> !one.time().isEmpty())
                 ? found.with(seen)
                 : found;
+    }
+
+    /** With the finds from the {@link LastMeeting} alone, where the question is on that and there are any. */
+    TimeOfQuestion ofTheLastMeeting(LocalDate today) {
+        return LastMeeting.askedBy(question)
+                .flatMap(last -> last.among(found.candidates(), today)
+                        .map(its -> new TimeOfQuestion(last.question(), found.with(its))))
+                .orElse(this);
     }
 
     private TimeOfQuestion at(ValidTime.Named then, Map<Candidate, ValidTime> stated) {

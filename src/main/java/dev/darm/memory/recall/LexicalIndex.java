@@ -224,6 +224,7 @@ public final class LexicalIndex implements AutoCloseable {
                     .ifPresent(thing -> document.add(new BinaryDocValuesField(THING_OF, new BytesRef(thing))));
         Dropped.thingChangedBy(claim, heading)
                 .ifPresent(thing -> document.add(new StringField(CHANGES, thing, Field.Store.NO)));
+        MinutesIndex.add(document, heading, uri);
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
         if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
@@ -281,7 +282,8 @@ public final class LexicalIndex implements AutoCloseable {
                 if (having.put(found.term(), found.having()) == null) sought.add(found);
             }
             if (sought.stream().mapToLong(Sought::having).sum() > COMMON) beforeLong.run();
-            Query query = within(query(sought, reader.maxDoc()), among);
+            Query query = MinutesIndex.withoutEarlier(
+                    searcher, within(query(sought, reader.maxDoc()), among), question, any -> within(any, among));
             ScoreDoc[] hits = searcher.search(
                             query, new TopScoreDocCollectorManager(Math.clamp(reader.maxDoc(), 1, k), k))
                     .scoreDocs;
