@@ -83,7 +83,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final Sayings said;
     private final Map<Hash, ExtractedClaim> dropped = new LinkedHashMap<>();
 
-    /** The claims that may be in memory though they were forgotten before this version was fed: it adds them, or memory has them from an earlier one that did. */
+    /** The claims that may be in memory though they were forgotten before this version was fed: it adds them, at one more place at least, or memory has them from an earlier one that did. */
     private final Set<Hash> saidAnew = new HashSet<>();
 
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
@@ -119,10 +119,15 @@ final class Study extends AbstractBehavior<Study.Step> {
         this.said = new Sayings(order.document());
         this.claims = said.first();
         this.edited = order.previous().isPresent();
-        order.previous().ifPresent(previous -> dropped.putAll(new Sayings(previous).first()));
-        if (edited || order.document().uri().startsWith(AgentSource.SCHEME))
-            claims.keySet().stream().filter(id -> !dropped.containsKey(id)).forEach(saidAnew::add);
+        if (edited) compare(new Sayings(order.previous().orElseThrow()));
+        else if (order.document().uri().startsWith(AgentSource.SCHEME)) saidAnew.addAll(claims.keySet());
+    }
+
+    private void compare(Sayings before) {
+        dropped.putAll(before.first());
         dropped.keySet().removeAll(claims.keySet());
+        for (Hash id : claims.keySet())
+            if (said.places(id).size() > before.places(id).size()) saidAnew.add(id);
     }
 
     private Behavior<Step> begin() {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
             "Has the swarm forget an entry of long-term memory, for good: when a quorum of heads consents, every node"
                     + " destroys the key of its text. The chain keeps the hash and verifies as before.",
             "The document that says it is not touched, and can still be read. The entry comes back only from a"
-                    + " document of another name, or when an edit takes the sentence out and a later one puts it back."
+                    + " document of another name, or when an edit writes the sentence anew."
         },
         footerHeading = "%nExamples:%n",
         footer = {

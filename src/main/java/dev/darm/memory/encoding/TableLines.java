@@ -79,7 +79,7 @@ final class TableLines {
     }
 
     /**
-     * A whole table. A row whose cells all have the same words is left with one, in bold print where that {@linkplain TableGrid#namesRows names those below it}.
+     * A whole table. A row whose cells all have the same words is a title within it, and is left with one.
      *
      * @param headed whether the first row names the columns
      */
@@ -88,12 +88,10 @@ final class TableLines {
         int width = Math.max(1, rows.getFirst().size());
         List<String> lines = new ArrayList<>(List.of(headed ? row(rows.getFirst()) : blank(width), rule(width)));
         for (List<? extends CharSequence> row : rows.subList(headed ? 1 : 0, rows.size())) {
-            boolean one = row.size() > 2
+            boolean title = row.size() > 2
+                    && row.getFirst().chars().anyMatch(Character::isLetter)
                     && row.stream().map(CharSequence::toString).distinct().count() == 1;
-            String first = one ? row.getFirst().toString() : "";
-            if (TableGrid.namesRows(first))
-                lines.add(row(List.of("**" + MarkdownInline.plain(first).strip() + "**")));
-            else lines.add(row(first.chars().anyMatch(Character::isLetter) ? List.of(first) : row));
+            lines.add(row(title ? row.subList(0, 1) : row));
         }
         return lines;
     }

@@ -120,6 +120,20 @@ class ComingBackSimTest {
         });
     }
 
+    @Test
+    void aDiaryThatSaysOnALaterDayWhatWasForgottenSaysItAnew() {
+        FourNodes.run(fleet -> {
+            String january = "# 2024-01-05\n\n%1$s plays the oboe.\n\n";
+            feedAll(fleet, "n1", january);
+            for (FindView one : recall(fleet, "n1", "oboe"))
+                PortCalls.of(fleet, fleet.node("n1"), port -> port.forget(one.id(), GatewayPort.Reason.REQUESTED));
+
+            feedAll(fleet, "n2", january + "# 2024-03-01\n\n%1$s plays the oboe.\n");
+
+            assertThat(recall(fleet, "n3", "oboe")).hasSameSizeAs(NAMES);
+        });
+    }
+
     private static void feedAll(Fleet fleet, String node, String text) {
         NAMES.forEach(name -> FourNodes.feed(fleet, node, name + ".md", text.formatted(name)));
         pass(fleet, 20);
