@@ -1,9 +1,13 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Literals;
 import dev.darm.memory.encoding.NoteMonth;
 import dev.darm.memory.encoding.Terms;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,73 +19,102 @@ import java.util.regex.Pattern;
 /**
  * A question on "the last board meeting". Minutes of one series say alike things, each of its own day, so only those of the latest answer it. In English.
  *
- * @param series the terms that the headings or the name of its minutes have
+ * @param series the terms that the title or the file name of its minutes have
  * @param question without "last", which these do not say of themselves
  */
 public record LastMeeting(Set<String> series, String question) {
 
-    /** All minutes have it among their {@linkplain #namesOf names}. */
+    /** All minutes have it among their names. */
     private static final String ANY = "(meeting)";
 
     private static final String KINDS = "stand-?up|retro(?:spective)?";
 
-    /** "The last sync" alone may be one of files. */
-    private static final Pattern ASKS = Pattern.compile(
-            "(?i)(?<!\\b(?:before|since|after|until|than) )\\b(?:the|our|my) (?<last>(?:last|latest|most recent) )"
-                    + "(?<which>(?:[\\p{L}\\d-]++ ){0,5}?(?:(?=meeting)|" + KINDS
-                    + "|(?<!st |nt )sync))(?:meeting)?(?![\\p{L}-]| (?:of|in|before|with|on|about|that|where|when) )");
+    /** "The last sync" alone may be one of files, and "the last meeting template" is no meeting. */
+    private static final Pattern ASKS = Pattern.compile("(?i)\\b(?:the|our|my) (?<last>(?:last|latest|most recent) )"
+            + "(?<which>(?:[\\p{L}-]++ ){0,5}?(?:(?=meeting)|" + KINDS + "|(?<!st |nt )sync))(?:meeting)?"
+            + "(?=\\W*+$|,| (?:held|take|begin|start|end|last|about|decide|agree|approve|discuss|elect|vote)\\b)");
+
+    /** Words that make it another meeting, or the last of another time. */
+    private static final Pattern OF_ANOTHER =
+            Pattern.compile("(?i)\\b(?:before|since|after|until|than|prior|preceding|following|year|(?:19|20)\\d\\d|"
+                    + Change.MONTHS + ")\\b");
+
+    private static final Pattern SAYS_LAST = Pattern.compile("(?i)\\b(?:last|latest) (?:\\p{L}++ ){0,5}?meeting\\b");
 
     private static final Literals MAY_BE_MINUTES = Literals.of("meeting", "minutes", "sync", "stand", "retro");
     private static final Pattern OF_MINUTES =
             Pattern.compile("(?i)(?<!\\p{L})(?:meetings?|minutes|sync|" + KINDS + ")(?!\\p{L})");
     private static final Pattern JOINT = Pattern.compile("[/_.-]");
-    private static final Pattern SAYS_LAST =
-            Pattern.compile("(?i)\\b(?:last|latest) (?:\\p{L}++ ){0,5}?meeting (?:was|took)\\b");
 
-    /** The letters of a day in figures. */
-    private static final int DAY = 10;
+    /**
+     * The meeting that a claim is of.
+     *
+     * @param day such as {@code 2026-03-04}, or {@code 2026-03}
+     * @param names the terms by which its series is known
+     */
+    record Minutes(String day, Set<String> names) {
+
+        /** By its title, its outermost date and its file: a section may be on another body, or on the next meeting. Empty unless these tell of minutes with a date. */
+        static Optional<Minutes> of(String heading, String uri) {
+            if (!MAY_BE_MINUTES.in(heading) && !MAY_BE_MINUTES.in(uri)) return Optional.empty();
+            String title = Headings.outermost(heading);
+            String dated = Headings.split(heading).stream()
+                    .filter(part -> SaidAt.of(part).isPresent())
+                    .findFirst()
+                    .orElse("");
+            String place = title + " " + dated + " " + JOINT.matcher(uri).replaceAll(" ");
+            if (!OF_MINUTES.matcher(place).find()) return Optional.empty();
+            Set<String> names = new TreeSet<>(Terms.english(place));
+            names.add(ANY);
+            return SaidAt.of(uri)
+                    .or(() -> SaidAt.of(dated))
+                    .map(SaidAt::day)
+                    .or(() -> NoteMonth.of(title, uri).map(YearMonth::toString))
+                    .map(day -> new Minutes(day, names));
+        }
+    }
 
     public static Optional<LastMeeting> askedBy(String question) {
         Matcher asks = ASKS.matcher(question);
-        if (!asks.find()) return Optional.empty();
+        if (!asks.find() || OF_ANOTHER.matcher(question).find()) return Optional.empty();
         Set<String> series = new TreeSet<>(Terms.english(asks.group("which")));
         series.add(ANY);
         return Optional.of(new LastMeeting(
                 series, question.substring(0, asks.start("last")) + question.substring(asks.end("last"))));
     }
 
-    /** Those of {@code found} that stand in the latest such minutes up to {@code today}, or say when that meeting was; empty where none stands in any. */
+    /** Those of {@code found} that stand in the latest such minutes up to {@code today}; empty where none does, or where other finds leave in doubt which these are. */
     public Optional<List<Candidate>> among(List<Candidate> found, LocalDate today) {
-        List<String> days = found.stream().map(this::day).toList();
-        return days.stream()
+        return found.stream()
+                .map(this::day)
                 .filter(day -> !day.isEmpty() && day.compareTo(today.toString()) <= 0)
                 .max(Comparator.naturalOrder())
-                .map(latest -> found.stream()
-                        .filter(one -> day(one).equals(latest)
-                                || one.time().isEmpty()
-                                        && SAYS_LAST.matcher(one.claim().text()).find())
-                        .toList());
+                .filter(latest -> found.stream().noneMatch(one -> raisesDoubt(one, latest)))
+                .map(latest ->
+                        found.stream().filter(one -> day(one).equals(latest)).toList());
+    }
+
+    /** Whether it may be of a later meeting whose minutes are not known as such, or of one in the same month, or speaks of the last one by itself. */
+    private boolean raisesDoubt(Candidate one, String latest) {
+        String day = day(one);
+        if (!day.isEmpty()) return !day.equals(latest) && latest.startsWith(day);
+        if (one.time().isEmpty()) return SAYS_LAST.matcher(one.claim().text()).find();
+        return one.time().compareTo(latest) > 0
+                && minutes(one).isEmpty()
+                && OF_MINUTES.matcher(one.claim().text()).find()
+                && series.stream()
+                        .allMatch(name -> name.equals(ANY) || one.terms().contains(name));
     }
 
     /** Empty where it is of no such meeting. */
     private String day(Candidate one) {
-        String uri = one.sources().getFirst().uri();
-        return namesOf(one.heading(), uri).containsAll(series) ? day(one.heading(), uri) : "";
+        return minutes(one)
+                .filter(minutes -> minutes.names().containsAll(series))
+                .map(Minutes::day)
+                .orElse("");
     }
 
-    /** The terms by which the meeting is known on which a claim below {@code heading} is; none unless it stands in minutes with a date. */
-    static Set<String> namesOf(String heading, String uri) {
-        if (!MAY_BE_MINUTES.in(heading) && !MAY_BE_MINUTES.in(uri)) return Set.of();
-        String place = heading + " " + JOINT.matcher(uri).replaceAll(" ");
-        if (!OF_MINUTES.matcher(place).find() || day(heading, uri).isEmpty()) return Set.of();
-        Set<String> names = new TreeSet<>(Terms.english(place));
-        names.add(ANY);
-        return names;
-    }
-
-    /** Such as {@code 2026-03-04}, or {@code 2026-03}; empty where there is none. */
-    static String day(String heading, String uri) {
-        String time = NoteMonth.orExactTime(heading, uri).orElse("");
-        return time.substring(0, Math.min(DAY, time.length()));
+    private static Optional<Minutes> minutes(Candidate one) {
+        return Minutes.of(one.heading(), one.sources().getFirst().uri());
     }
 }

@@ -2,7 +2,6 @@ package dev.darm.memory.recall;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -35,11 +34,11 @@ final class MinutesIndex {
 
     /** Adds them to the {@code document} of a claim, where that stands in minutes. */
     static void add(Document document, String heading, String uri) {
-        Set<String> names = LastMeeting.namesOf(heading, uri);
-        if (names.isEmpty()) return;
-        for (String name : names)
+        Optional<LastMeeting.Minutes> minutes = LastMeeting.Minutes.of(heading, uri);
+        if (minutes.isEmpty()) return;
+        for (String name : minutes.get().names())
             if (name.length() <= LexicalIndex.MAX_TERM_CHARS) document.add(new StringField(NAME, name, Field.Store.NO));
-        String figures = (LastMeeting.day(heading, uri).replace("-", "") + "00").substring(0, "yyyymmdd".length());
+        String figures = (minutes.get().day().replace("-", "") + "00").substring(0, "yyyymmdd".length());
         document.add(new LongField(DAY, Long.parseLong(figures), Field.Store.NO));
     }
 
