@@ -117,7 +117,8 @@ public final class Extraction {
      * @param caution how likely an answer must be right, 0 to 1
      */
     public static Outcome of(String text, Found.Context found, double caution) {
-        Outcome outcome = withoutTasks(judged(text, found, caution), text, found, caution);
+        Outcome outcome = VoidDocuments.passedOver(
+                text, found, some -> withoutTasks(judged(text, some, caution), text, some, caution));
         return outcome instanceof Unsupported unsupported ? honest(text, found, unsupported) : outcome;
     }
 

@@ -84,7 +84,8 @@ final class HtmlTable {
         for (int at = heads; !headless && at + 1 < rest.size(); at++)
             if (rest.get(at).isOneCell()
                     && !rest.get(at + 1).isOneCell()
-                    && TableGrid.namesRows(rest.get(at).own().getFirst()))
+                    && TableGrid.namesRows(
+                            rest.get(at).own().getFirst(), rest.get(heads).isOneCell()))
                 rest.set(at, rest.get(at).asTitle());
         if (titled) {
             if (headless) rest.replaceAll(row -> row.isOneCell() ? row.asTitle() : row);

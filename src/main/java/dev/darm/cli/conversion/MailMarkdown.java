@@ -12,10 +12,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.james.mime4j.codec.DecodeMonitor;
+import org.apache.james.mime4j.codec.DecoderUtil;
 import org.apache.james.mime4j.dom.Body;
 import org.apache.james.mime4j.dom.Entity;
 import org.apache.james.mime4j.dom.Message;
@@ -37,6 +39,9 @@ import org.jsoup.nodes.Document;
  * @param id what the mail is known by in its mailbox: its day and a mark of its message id
  */
 record MailMarkdown(FrontMatter front, String text, String id, Attachments files) {
+
+    /** A sender as Mailman's archives hide the address: {@code ada at example.org (Ada Brandt)}. */
+    private static final Pattern OF_AN_ARCHIVE = Pattern.compile("\\S++ at \\S++ \\((.{1,200})\\)");
 
     /** A text part that says much less than the page beside it only points to that. */
     private static final int POINTER = 4;
@@ -124,6 +129,10 @@ record MailMarkdown(FrontMatter front, String text, String id, Attachments files
     }
 
     private static String sender(Message mail) {
+        Field written = mail.getHeader().getField("From");
+        Matcher archived =
+                OF_AN_ARCHIVE.matcher(written == null ? "" : written.getBody().strip());
+        if (archived.matches()) return DecoderUtil.decodeEncodedWords(archived.group(1), DecodeMonitor.SILENT);
         MailboxList from = mail.getFrom();
         if (from == null || from.isEmpty()) return "";
         Mailbox first = from.get(0);

@@ -40,7 +40,7 @@ final class MailReply {
     private static final Pattern MORE_HEADER = Pattern.compile(
             "(?i)^\\*?(?:sent|date|gesendet|datum|envoyé|enviado|inviato|fecha|to|an|para|à|À|subject|betreff)\\s?:.*");
     private static final Pattern DEVICE = Pattern.compile(
-            "(?i)^(?:to unsubscribe(?:[,:]| from | send | visit | click | please ).{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
+            "(?i)^(?:-++ next part -++|an? .{1,40} was scrubbed\\.\\.\\.|url: <https?://\\S{1,200}/attachments/\\S{1,200}>|to unsubscribe(?:[,:]| from | send | visit | click | please ).{0,200}|you received this message because .{0,120}|sent from my |von meinem .* gesendet|get outlook for |envoyé de mon ).{0,60}$");
     private static final Pattern RULE = Pattern.compile("^\\s*[-=_*~]{2,}\\s*$");
 
     private static final Pattern LAST_QUESTION =

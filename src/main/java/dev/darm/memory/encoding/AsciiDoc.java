@@ -236,7 +236,7 @@ final class AsciiDoc {
         TableGrid grid = new TableGrid();
         for (Cell cell : cells) {
             grid.add(cell.text().toString(), cell.columns(), cell.rows());
-            if (grid.width() >= columns || cell == cells.getLast()) rows.add(grid.endRow());
+            if (grid.width() >= columns || cell == cells.getLast()) rows.add(grid.endRowOrName());
         }
         plain.addAll(TableLines.filling(TableLines.of(rows, head), Math.min(lines.size(), end + 1) - at));
     }

@@ -73,6 +73,7 @@ final class Captions {
                 Matcher question = QUESTION.matcher(line);
                 Matcher alone = BOLD.matcher(line);
                 Matcher speaker = SPEAKER.matcher(line);
+                if (question.matches() && isBesideAnItem(lines, at, question)) continue;
                 if (question.matches())
                     questions.put(at, unlessDated(question.group(question.group("bold") == null ? "plain" : "bold")));
                 else if (alone.matches() && !alone.group("bold").contains(alone.group(1)))
@@ -83,6 +84,18 @@ final class Captions {
         if (questions.size() >= FEWEST) take(questions);
         if (bold.size() >= FEWEST) take(bold);
         if (takeTurns(speakers, paragraphs)) take(speakers);
+    }
+
+    /** Whether the question is all of an item that another follows, which it does not head. */
+    private static boolean isBesideAnItem(List<String> lines, int at, Matcher question) {
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        return question.group("plain") != null
+                && BlockMarks.listMark(lines.get(at)) > 0
+                && next < lines.size()
+                && BlockMarks.listMark(lines.get(next)) > 0
+                && BlockMarks.indent(lines.get(next)) == 0
+                && Character.isDigit(lines.get(next).charAt(0))
+                        == Character.isDigit(lines.get(at).charAt(0));
     }
 
     /** @param heading tells by its index whether a heading begins on a line */

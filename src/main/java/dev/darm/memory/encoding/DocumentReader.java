@@ -179,6 +179,7 @@ public final class DocumentReader {
                         .map(HiddenCharacters::without)
                         .map(MixedList::keepingSteps)
                         .map(LeadIns::keepingItems)
+                        .map(OuterItems::withTheirFragments)
                         .map(LeadIns::endingLabels)
                         .flatMap(List::stream)
                         .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
@@ -189,12 +190,18 @@ public final class DocumentReader {
                         .map(Motions::of)
                         .map(LoneConditions::of)
                         .map(SpeakerLines::of)
+                        .map(OuterItems::withTheirNames)
                         .map(PlacedLines::of)
                         .map(Fragments::beside)
                         .flatMap(List::stream)
                         .toList();
         return new Readable(
-                parts(uri, PageMarks.marked(uri, BareSections.kept(whole, lines), lines), time), List.of(), 0);
+                parts(
+                        uri,
+                        DocumentStatus.marked(PageMarks.marked(uri, BareSections.kept(whole, lines), lines), lines),
+                        time),
+                List.of(),
+                0);
     }
 
     /** A file of objects of which nothing can be read is refused: as an empty document it would pass for read. */

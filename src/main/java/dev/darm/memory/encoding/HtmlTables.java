@@ -54,7 +54,7 @@ final class HtmlTables {
             // heads and other cells in their order
             for (Element cell : elements(row.inside().replaceAll("(?i)<(/?)th(?=[\\s>])", "<$1td"), "td"))
                 TableLines.add(grid, cell.inside(), cell.tag());
-            List<String> cells = grid.endRow();
+            List<String> cells = grid.endRowOrName();
             if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
         }
         if (rows.size() < 2) return lines;

@@ -44,7 +44,7 @@ final class Latex {
     private static final Pattern WITHIN =
             Pattern.compile("\\\\(?:href\\{[^{}]*+}|url)\\{(?<shown>[^{}]*+)}|\\\\(?<name>[a-zA-Z]++)(?:\\{})?");
 
-    private static final Pattern WHOLE_LINE = Pattern.compile("\\{[^{}\\n]{1,200}+} *+\\n\\s*+(?![\\p{Ll},;])");
+    private static final Pattern WHOLE_LINE = Pattern.compile("\\{[^{}\\n]{1,200}+} *+\\n *+\\n");
 
     private static final Pattern NUMBERED = Pattern.compile("\\{\\d{1,2}[a-z]?}\\{\\p{Lu}\\p{Ll}");
     private static final Pattern ONLY_A_SECTION = Pattern.compile("\\\\(\\w++)\\*?\\{#1}");
@@ -61,6 +61,9 @@ final class Latex {
     private final List<String> lines = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
     private final Map<String, String> macros = new HashMap<>();
+
+    /** By a command, those of the author's own that have it in their meaning. */
+    private final Map<String, List<String>> madeOf = new HashMap<>();
 
     /** The levels of sections by their commands, the author's own names for them among these. */
     private final Map<String, Integer> levels = new HashMap<>();
@@ -288,7 +291,8 @@ final class Latex {
             case "sout", "st" -> between("~~", "~~");
             // an initial and the rest of its word
             case "lettrine" -> write(argument() + argument());
-            case "footnote", "sidenote", "marginnote", "marginpar" -> between(" (", ")");
+            case "footnote", "sidenote" -> between(" (", ")");
+            case "marginnote", "marginpar" -> inTheMargin();
             case "enquote" -> between("\u201C", "\u201D");
             case "SI", "qty" -> write(argument() + " " + LatexSigns.unit(argument()));
             case "multicolumn" -> {
@@ -297,6 +301,12 @@ final class Latex {
             }
             default -> other(name);
         }
+    }
+
+    /** Between two sentences it is more of them, and within one a remark. */
+    private void inTheMargin() {
+        if (text.toString().isBlank() || Assertion.closed(text.toString().strip())) between(" ", " ");
+        else between(" (", ")");
     }
 
     private void other(String name) {
@@ -355,6 +365,15 @@ final class Latex {
         }
         while (skip("#")) at = Math.min(at + 1, source.length());
         String meaning = arguments().strip();
+        // those that were made of it would go on standing for its old words
+        if (macros.containsKey(name)) madeOf.getOrDefault(name, List.of()).forEach(macros::remove);
+        madeOf.remove(name);
+        String defined = name;
+        WITHIN.matcher(meaning)
+                .results()
+                .filter(inner -> inner.group("name") != null)
+                .forEach(inner -> madeOf.computeIfAbsent(inner.group("name"), _ -> new ArrayList<>())
+                        .add(defined));
         Matcher section = ONLY_A_SECTION.matcher(meaning);
         if (section.matches() && levels.containsKey(section.group(1))) levels.put(name, levels.get(section.group(1)));
         Matcher words = WORDS.matcher(WITHIN.matcher(meaning)
@@ -428,7 +447,7 @@ final class Latex {
 
     private void endRow() {
         endCell();
-        List<String> cells = grid.endRow();
+        List<String> cells = grid.endRowOrName();
         if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
     }
 

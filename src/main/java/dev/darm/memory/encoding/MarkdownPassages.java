@@ -142,8 +142,8 @@ final class MarkdownPassages {
         if (heading.isPresent()) {
             boolean fact = ShortLines.isOnlyLarge(lines, at, heading.get());
             heading(heading.get().level(), fact ? "" : heading.get().text());
-            if (fact || ShortLines.isASentence(heading.get()))
-                add(MarkdownInline.plain(heading.get().text()), at);
+            if (fact) add(MarkdownInline.plain(heading.get().text()), at);
+            else ShortLines.saidBy(heading.get()).ifPresent(words -> add(words, at));
             return at + 1;
         }
         if (BlockMarks.fence(line).isPresent()) return captioned(code(at));

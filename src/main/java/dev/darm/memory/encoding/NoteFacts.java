@@ -112,9 +112,16 @@ record NoteFacts(
         Optional<LocalDate> date = Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
         for (int i = 1; i < closing; i++) {
-            String line = withItems(lines.subList(i, closing));
+            SortedMap<Integer, String> items = items(lines, i, closing);
+            String line = withItems(lines.get(i), items);
+            if (line.length() > LONGEST_FIELD || items.values().stream().anyMatch(NoteFacts::isMoreThanAName)) {
+                String key = Texts.withoutClosing(lines.get(i), ": ");
+                if (!OF_PROGRAMS.contains(key.toLowerCase(Locale.ROOT)))
+                    items.forEach((at, item) -> fields.put(at, key + ": " + InnerPoints.joined(plain(item))));
+                continue;
+            }
             Matcher field = FIELD.matcher(line);
-            if (line.length() > LONGEST_FIELD || !field.matches()) continue;
+            if (!field.matches()) continue;
             String key = field.group(1).strip().toLowerCase(Locale.ROOT);
             String value = plain(field.group(2));
             if (value.isBlank()) continue;
@@ -130,18 +137,32 @@ record NoteFacts(
         return new NoteFacts(title, date, fields, closing + 1, lines.size());
     }
 
-    /** The first of {@code lines}; where a list of plain items stands below its key, with these in brackets. */
-    private static String withItems(List<String> lines) {
-        String key = lines.getFirst().stripTrailing();
-        if (!key.endsWith(":") || !Character.isLetter(key.charAt(0))) return key;
-        List<String> items = lines.stream()
-                .skip(1)
-                .takeWhile(line -> line.startsWith(" ") || line.startsWith("- "))
-                .map(String::strip)
-                .toList();
-        if (items.isEmpty() || items.stream().anyMatch(item -> !item.startsWith("- ") || item.contains(": ")))
-            return key;
-        return items.stream().map(item -> item.substring(2)).collect(Collectors.joining(", ", key + " [", "]"));
+    /** The plain items of the list below the key at {@code at}, by the index of their line; none where that has no such list. */
+    private static SortedMap<Integer, String> items(List<String> lines, int at, int closing) {
+        SortedMap<Integer, String> items = new TreeMap<>();
+        String key = lines.get(at).stripTrailing();
+        if (!key.endsWith(":") || !Character.isLetter(key.charAt(0))) return items;
+        for (int next = at + 1; next < closing; next++) {
+            String line = lines.get(next);
+            if (line.isBlank()) continue;
+            if (!line.startsWith(" ") && !line.startsWith("- ")) break;
+            String item = line.strip();
+            if (!item.startsWith("- ")
+                    || item.contains(": ") && unquoted(item.substring(2)).equals(item.substring(2)))
+                return new TreeMap<>();
+            items.put(next, item.substring(2));
+        }
+        return items;
+    }
+
+    private static String withItems(String line, SortedMap<Integer, String> items) {
+        return line.stripTrailing() + (items.isEmpty() ? "" : " [" + String.join(", ", items.values()) + "]");
+    }
+
+    /** As a step of a recipe is: behind commas it would run into the next. */
+    private static boolean isMoreThanAName(String item) {
+        String words = unquoted(item);
+        return words.contains(": ") || Assertion.closed(words) && Assertion.states(words);
     }
 
     /** Without quotes, the marks of links to notes, and the brackets of a list. */

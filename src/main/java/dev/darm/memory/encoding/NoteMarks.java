@@ -61,6 +61,8 @@ final class NoteMarks {
     /** When a task came into a state, in milliseconds. */
     private static final Pattern STAMP = Pattern.compile("(?i)(?:" + STATES + "): \\d{13}");
 
+    private static final Pattern EMPTY_BOX = Pattern.compile("^(\\s*+[-*+]) \\[ ]\\s*+$");
+
     private static final Pattern SIZE_OF_A_PICTURE = Pattern.compile("(?<=\\))\\{:(?:height|width) [^{}]{1,60}}");
 
     private NoteMarks() {}
@@ -87,6 +89,7 @@ final class NoteMarks {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches()) return "";
+        if (text.contains("[ ]")) text = EMPTY_BOX.matcher(text).replaceFirst("$1 " + WORDLESS);
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);
         if (text.contains("){:")) text = SIZE_OF_A_PICTURE.matcher(text).replaceAll("");
         if (text.contains("- #+")) text = HINT_AS_ITEM.matcher(text).replaceFirst("$1Note:");
@@ -132,11 +135,11 @@ final class NoteMarks {
         return INLINE_FIELD.matcher(line).replaceAll("($1: $2)");
     }
 
-    /** An indented one is a property of the item above, and must not pass for more of its words. */
     private static String field(String margin, String key, String value) {
         String pair = key + ": " + value;
-        if (OF_THE_PROGRAM.contains(key.toLowerCase(Locale.ROOT))
-                || STAMP.matcher(pair).matches()) return "";
-        return margin + (margin.isBlank() && !margin.isEmpty() ? "(" + pair + ")" : pair);
+        return OF_THE_PROGRAM.contains(key.toLowerCase(Locale.ROOT))
+                        || STAMP.matcher(pair).matches()
+                ? ""
+                : margin + pair;
     }
 }

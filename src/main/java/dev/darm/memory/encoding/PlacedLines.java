@@ -125,7 +125,9 @@ final class PlacedLines {
         // a key begins with a letter
         if (placed.equals(said) || !Character.isLetter(placed.codePointAt(0))) return said;
         String place = placed.substring(0, placed.length() - said.length());
-        return Texts.folded(NO_KEY.matcher(place).replaceAll(" ")).strip() + ": " + said;
+        return Texts.folded(NO_KEY.matcher(place.replaceAll("(?<=\\d):(?=\\d)", "."))
+                                .replaceAll(" "))
+                        .strip() + ": " + said;
     }
 
     private static String said(String line) {

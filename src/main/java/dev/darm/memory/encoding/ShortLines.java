@@ -49,6 +49,9 @@ final class ShortLines {
     private static final Pattern UNFINISHED =
             Pattern.compile("of|are|include|includes|including|comprises|requires|namely|aus|sind|umfasst");
 
+    private static final Pattern RELEASE = Pattern.compile(
+            "(?:[Vv]ersion )?\\[?v?\\d{1,4}\\.\\d{1,3}\\.\\d{1,4}(?:-[\\w.]{1,20})?]? (?:[-\u2013\u2014/] |\\()(?<day>\\d{4}-\\d\\d-\\d\\d)\\)?");
+
     private final List<String> lines;
 
     private ShortLines(List<String> lines) {
@@ -258,15 +261,18 @@ final class ShortLines {
                 && Assertion.states(text);
     }
 
-    /** Whether a heading says something itself, besides heading others: "Dogs are not allowed in the workshop." */
-    static boolean isASentence(BlockMarks.Heading heading) {
-        String text = heading.text();
+    /** The words that a heading says itself, besides heading others: "Dogs are not allowed in the workshop.", or the day of a version in a changelog. */
+    static Optional<String> saidBy(BlockMarks.Heading heading) {
+        String text = MarkdownInline.plain(heading.text());
+        Matcher release = RELEASE.matcher(text);
+        if (release.matches()) return Optional.of("Version released: " + release.group("day"));
         // a task of Org that has notes below it
-        if (text.startsWith("To do: ") && Assertion.words(text).size() > 3) return true;
-        return text.endsWith(".")
+        boolean task = text.startsWith("To do: ") && Assertion.words(text).size() > 3;
+        boolean sentence = heading.text().endsWith(".")
                 && !text.endsWith("..")
                 && Assertion.words(text).stream().skip(1).anyMatch(Assertion::verb)
                 && Assertion.states(text);
+        return Optional.of(text).filter(_ -> task || sentence);
     }
 
     /** Whether the dashes at {@code at} are meant as a rule, though they make a heading of the line above in CommonMark: they are much shorter, and that is a sentence. */

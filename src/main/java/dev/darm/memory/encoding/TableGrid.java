@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The rows of a table whose cells may span several columns and rows. Such a cell is repeated, so that each row can be read by itself. */
 public final class TableGrid {
@@ -17,17 +18,33 @@ public final class TableGrid {
     /** The characters that a cell takes beside its text. */
     private static final int WALL = 3;
 
+    private static final Pattern NO_LONGER =
+            Pattern.compile("(?i)(?:discontinued|deprecated|retired|former|archived|obsolete|unsupported|planned)\\b");
+    private static final Pattern OF_A_TIMETABLE =
+            Pattern.compile("(?i)\\b(?:break|lunch|dinner|breakfast|coffee|registration|welcome|keynote|pause)\\b");
+
     /** A cell, and into how many rows to come it reaches. */
     private record Cell(String text, int rows) {}
 
     private long room = REPEATED;
     private List<Cell> above = List.of();
     private List<Cell> row = new ArrayList<>();
+    private int added;
+    private int ended;
+    private boolean divided;
 
-    /** Whether a cell over all columns names the rows below it, as "Discontinued" and "2016" do. A sentence is mostly a remark on the row above. */
-    public static boolean namesRows(String cell) {
+    /**
+     * Whether a cell over all columns names the rows below it. One within a table may also be a remark on the row above, or a break in a timetable.
+     *
+     * @param divided whether such a cell stands right below the head
+     */
+    public static boolean namesRows(String cell, boolean divided) {
         String words = MarkdownInline.plain(cell).strip();
-        return RowGroups.mayName(words) && !Assertion.closed(words) && !Assertion.states(words);
+        return (divided || NO_LONGER.matcher(words).lookingAt())
+                && RowGroups.mayName(words)
+                && !OF_A_TIMETABLE.matcher(words).find()
+                && !Assertion.closed(words)
+                && !Assertion.states(words);
     }
 
     /**
@@ -38,6 +55,7 @@ public final class TableGrid {
      */
     public void add(String text, String columns, String rows) {
         room += REPEATED_FOR_EACH * (text.length() + WALL);
+        added++;
         carry();
         int below = span(rows, MOST_SPANNED_ROWS) - 1;
         for (int i = 0; i < span(columns, MOST_COLUMNS) && row.size() < MOST_COLUMNS; i++) take(new Cell(text, below));
@@ -49,8 +67,21 @@ public final class TableGrid {
         return row.size();
     }
 
+    /** As {@link #endRow}; a cell over all columns that {@linkplain #namesRows names rows} is given once, in bold print, which {@link RowGroups} know. */
+    List<String> endRowOrName() {
+        boolean one = added == 1 && width() > 2 && row.stream().distinct().count() == 1;
+        boolean belowTheHead = ended > 0;
+        divided |= one && ended == 1;
+        List<String> cells = endRow();
+        return one && belowTheHead && !cells.isEmpty() && namesRows(cells.getFirst(), divided)
+                ? List.of("**" + MarkdownInline.plain(cells.getFirst()).strip() + "**")
+                : cells;
+    }
+
     /** Ends the open row, and returns its cells. */
     public List<String> endRow() {
+        added = 0;
+        ended++;
         carry();
         above = row;
         row = new ArrayList<>();

@@ -53,7 +53,10 @@ final class UnclosedLines {
         List<String> plain =
                 bare.stream().map(line -> MarkdownInline.plain(line).strip()).toList();
         // wrapped prose ends with a mark, and most of its lines begin small
-        boolean oneALine = isOpen(plain.getLast()) && plain.stream().allMatch(UnclosedLines::isASentence);
+        boolean oneALine = isOpen(plain.getLast())
+                && plain.stream()
+                        .allMatch(
+                                line -> isASentence(line) && Sentences.of(line).size() == 1);
         boolean begins = true;
         for (int at = 0; at + 1 < paragraph.size(); at++) {
             String line = plain.get(at);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,7 +27,10 @@ final class WikiText {
             "(?i)\\[\\[(?:File|Image|Category):(?:[^\\[\\]]{1,500}+|\\[\\[[^\\[\\]]{0,200}]]){1,20}]]|<ref[^>]{0,200}/>|<ref[^>]{0,200}>.{0,2000}?</ref>|__[A-Z]+__|</?nowiki>");
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^|{}]{1,100}(?:\\|([^{}]{0,1000}))?}}");
 
-    /** The names that the words in a box for a hint or a warning have, where they have one. */
+    private static final Pattern BOX = Pattern.compile(
+            "(?i)\\{\\{ *+(?:warning|caution|danger|important|note|notice|info|hint|tip)(?: ?box)? *+\\|");
+
+    /** The names that the words in such a box have, where they have one. */
     private static final Pattern OF_A_BOX = Pattern.compile("(?i)(^|\\|) *+(?:text|content|message|[1-9]) *+= *+");
 
     private static final Pattern PAGE = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,300}\\|)?([^\\[\\]]{1,300})]]");
@@ -193,7 +197,7 @@ final class WikiText {
             } else if (!cells.isEmpty()) {
                 cells.forEach(cell -> TableLines.add(grid, cell.text().toString(), cell.attributes()));
                 cells.clear();
-                rows.add(grid.endRow());
+                rows.add(grid.endRowOrName());
             }
         }
         // a first row with one head names only itself
@@ -231,11 +235,16 @@ final class WikiText {
                                 ? one.group().matches("(?i)..(?:yes|no|partial)..")
                                         ? one.group().replaceAll("[{}]", "")
                                         : ""
-                                : OF_A_BOX.matcher(one.group(1))
-                                        .replaceAll("$1")
+                                : values(one)
                                         .replaceAll("(?:^|\\|)[\\w -]{1,40}=[^|]*", "")
                                         .replace('|', ' ')));
         return EMPHASIS.matcher(text).replaceAll("").strip();
+    }
+
+    private static String values(MatchResult template) {
+        return BOX.matcher(template.group()).lookingAt()
+                ? OF_A_BOX.matcher(template.group(1)).replaceAll("$1")
+                : template.group(1);
     }
 
     /** The templates that are part of a number, whose values would only join its digits. */

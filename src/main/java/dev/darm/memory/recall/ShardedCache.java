@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.DocumentStatus;
 import dev.darm.memory.encoding.NoteMonth;
 import dev.darm.memory.encoding.ValidTime;
 import dev.darm.memory.recall.RapidRetrievalCache.Leaving;
@@ -193,6 +194,8 @@ final class ShardedCache {
                 && NoteMonth.orExactTime(
                                 entry.heading(), entry.sources().getFirst().uri())
                         .isEmpty()
+                // it answers one tense of a question, and not the other
+                && DocumentStatus.in(entry.heading()).isEmpty()
                 && ValidTime.of(entry.claim().text()).isEmpty();
     }
 

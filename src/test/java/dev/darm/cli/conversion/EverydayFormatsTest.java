@@ -295,4 +295,20 @@ class EverydayFormatsTest {
                 .containsExactly(
                         "Model: Wren; RAM: 4 GB; Disk: 64 GB", "Discontinued: Model: Lark; RAM: 8 GB; Disk: 128 GB");
     }
+
+    @Test
+    void aMailOfMailmansArchiveHasItsSenderAndNothingOfWhatWasScrubbed() throws Exception {
+        String text = text("a.eml", """
+                From: ada at example.org (Ada Brandt)
+                Date: Thu, 9 May 2019 11:40:58 +0200
+                Subject: Pump
+
+                I have ordered the new pump.
+                -------------- next part --------------
+                An HTML attachment was scrubbed...
+                URL: <http://lists.example.org/pipermail/garden/attachments/20190509/1/attachment.html>
+                """);
+
+        assertThat(text).contains("Ada Brandt", "new pump").doesNotContain("scrubbed", "next part", "pipermail");
+    }
 }

@@ -104,35 +104,41 @@ class StrayMarksTest {
     }
 
     @Test
-    void thePropertiesOfAnItemOfLogseqAreNoneOfItsWords() {
+    void whatLogseqNotesOfAnItemIsNoneOfItsWords() {
         assertThat(ReadClaims.texts("a.md", """
                         - Pay the rent by transfer
-                          owner:: Mira
                           done:: 1613660419789
                         - ![a.png](../assets/a.png){:height 86, :width 62}
+                        - [ ]
                         - **Description**
                           The soup has no nuts.
                         """))
-                .containsExactly("Pay the rent by transfer (owner: Mira)", "Description: The soup has no nuts.");
+                .containsExactly("Pay the rent by transfer", "Description: The soup has no nuts.");
     }
 
+    /** A tilde ends a row. */
     @ParameterizedTest
-    @ValueSource(strings = {"Discontinued", "2016"})
-    void aCellOverAllColumnsNamesTheRowsBelowIt(String name) {
-        String table =
-                "{|\n! Model !! RAM !! Disk\n|-\n| Wren || 4 GB || 64 GB\n|-\n|colspan=3|%s\n|-\n| Lark || 8 GB || 128 GB\n|}\n";
+    @CsvSource(delimiter = '¦', textBlock = """
+            colspan=3|2016                                  ¦ '2016: '
+            Wren||4 GB||64 GB~colspan=3|Discontinued        ¦ 'Discontinued: '
+            Wren||4 GB||64 GB~colspan=3|Only in Norway      ¦ ''
+            colspan=3|All of them are sold in Norway.       ¦ ''
+            colspan=3|Lunch break                           ¦ ''
+            no||no||no                                      ¦ ''
+            """)
+    void aCellOverAllColumnsNamesTheRowsBelowItWhereItIsNoRemark(String rows, String name) {
+        String table = "{|\n!Model!!RAM!!Disk~%s~Lark||8 GB||128 GB\n|}\n".formatted(rows);
 
-        assertThat(ReadClaims.texts("a.mediawiki", table.formatted(name)))
-                .containsExactly(
-                        "Model: Wren; RAM: 4 GB; Disk: 64 GB", name + ": Model: Lark; RAM: 8 GB; Disk: 128 GB");
-        assertThat(ReadClaims.texts("a.mediawiki", table.formatted("It is sold only in Norway.")))
-                .contains("Model: Lark; RAM: 8 GB; Disk: 128 GB");
+        assertThat(ReadClaims.texts("a.mediawiki", table.replace("~", "\n|-\n|")))
+                .endsWith(name + "Model: Lark; RAM: 8 GB; Disk: 128 GB");
     }
 
     @Test
     void theWordsInABoxOfAWikiAreKept() {
         assertThat(ReadClaims.texts("a.mediawiki", "{{Warning|icon=stop|text=Never run the pump without water.}}\n"))
                 .containsExactly("Never run the pump without water.");
+        assertThat(ReadClaims.texts("a.mediawiki", "{{Outdated|text=The pump runs at night.}}\n"))
+                .isEmpty();
     }
 
     @Test

@@ -1,0 +1,137 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.encoding.PassageBlocks.Block;
+import dev.darm.memory.encoding.PassageBlocks.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Items of a list whose beginning says of what the rest speaks, and would not reach it: a long lead-in, and a name before several sentences. */
+final class OuterItems {
+
+    /** "Lava Field: A mossy plain." */
+    private static final Pattern NAMED = Pattern.compile(
+            "(?<name>\\p{Lu}[\\p{L}\\p{N}'\u2019-]{1,30}+(?: [\\p{L}\\p{N}&'\u2019-]{1,30}+){0,4}): (?=\\S)");
+
+    /** They tell what kind of thing the first sentence is, and need not hold for the next. */
+    private static final Pattern NO_NAME = Pattern.compile(
+            "(?i)(?:to ?do|done|action|next|open|note|tip|hint|example|update|edit|correction|condition|proposal|on the proposal|question|answer|step|warning|important|caution|never|do not"
+                    + "|hinweis|bedingung|condici\u00F3n)s?\\b.*");
+
+    private OuterItems() {}
+
+    /**
+     * {@code passage} with the fragments below an item behind its colon, where it is too long to stand before them: of "… Guests must never:" only "Leave the gas on" would be
+     * left.
+     */
+    static Passage withTheirFragments(Passage passage) {
+        if (!passage.text().contains(":\n") || !isPlain(passage)) return passage;
+        List<String> lines = new ArrayList<>(List.of(passage.text().split("\n", -1)));
+        List<Block> blocks = PassageBlocks.of(passage.text(), 0);
+        for (int at = 0; at < blocks.size(); at++) {
+            if (!(blocks.get(at) instanceof Item lead)) continue;
+            String words = lead.text().toString();
+            if (!words.endsWith(":") || words.length() <= Place.LONGEST_PART + 1) continue;
+            List<Item> fragments = fragmentsBelow(blocks, at);
+            String joined = fragments.stream()
+                    .map(item -> InnerPoints.joined(item.text().toString()))
+                    .collect(Collectors.joining("; "));
+            if (fragments.isEmpty() || words.length() + joined.length() >= Claim.MAX_CHARS) continue;
+            lines.set(lastLine(lead), lines.get(lastLine(lead)).stripTrailing() + " " + joined);
+            for (Item item : fragments)
+                for (int line = item.text().line(0); line <= lastLine(item); line++) lines.set(line, "");
+        }
+        String text = String.join("\n", lines).stripTrailing();
+        return text.equals(passage.text().stripTrailing()) ? passage : passage.withText(text);
+    }
+
+    /** The items below that at {@code at}, where all are fragments without items of their own; else none. */
+    private static List<Item> fragmentsBelow(List<Block> blocks, int at) {
+        String lead = ((Item) blocks.get(at)).text().toString();
+        List<Item> below = new ArrayList<>();
+        for (Block block : blocks.subList(at + 1, blocks.size())) {
+            if (!(block instanceof Item item) || !item.parents().contains(lead)) break;
+            String words = item.text().toString();
+            if (!item.parents().getLast().equals(lead)
+                    || !ClaimExtractor.isFragment(item, true)
+                    || words.endsWith("?")
+                    || words.equals(NoteMarks.WORDLESS)) return List.of();
+            below.add(item);
+        }
+        return below;
+    }
+
+    /** {@code passage} with the name that begins an item before its later sentences too: "Parking is free." would not say where. */
+    static Passage withTheirNames(Passage passage) {
+        if (!passage.text().contains(": ") || !isPlain(passage)) return passage;
+        List<String> lines = new ArrayList<>(List.of(passage.text().split("\n", -1)));
+        for (Block block : PassageBlocks.of(passage.text(), 0))
+            if (block instanceof Item item) name(item).ifPresent(name -> repeat(name, item, lines));
+        String text = String.join("\n", lines);
+        return text.equals(passage.text()) || text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
+    }
+
+    private static Optional<String> name(Item item) {
+        Matcher named = NAMED.matcher(item.text().toString());
+        return Optional.of(named)
+                .filter(Matcher::lookingAt)
+                .map(found -> found.group("name"))
+                .filter(name -> !NO_NAME.matcher(name).matches()
+                        && Assertion.words(name).stream().skip(1).noneMatch(Assertion::verb)
+                        && NamedDate.in(name).isEmpty()
+                        && !Terms.informative(name).isEmpty());
+    }
+
+    /** From the last sentence to the second, so that the places of those before hold. One that has a name of its own ends what the first is on. */
+    private static void repeat(String name, Item item, List<String> lines) {
+        String words = item.text().toString();
+        List<Sentences.Span> later = Sentences.of(words).stream()
+                .skip(1)
+                .takeWhile(span -> !BlockMarks.keyValue(words.substring(span.from(), span.to())))
+                .toList();
+        for (Sentences.Span span : later.reversed()) {
+            String sentence = words.substring(span.from(), span.to());
+            if (!Assertion.states(sentence)
+                    || sentence.endsWith(":")
+                    || !Character.isUpperCase(sentence.charAt(0))
+                    || Terms.frozen(sentence).containsAll(Terms.frozen(name))) continue;
+            int at = item.text().line(span.from());
+            lines.set(
+                    at,
+                    new StringBuilder(lines.get(at))
+                            .insert(column(item, span.from(), lines.get(at)), name + ": ")
+                            .toString());
+        }
+    }
+
+    /** Where in its {@code line} the word at {@code offset} of the item's text begins: behind as many letters as that has of this line before it. */
+    private static int column(Item item, int offset, String line) {
+        String words = item.text().toString();
+        int number = item.text().line(offset);
+        int letters = 0;
+        for (int at = offset - 1; at >= 0 && item.text().line(at) == number; at--)
+            if (words.charAt(at) != ' ') letters++;
+        int column = number == item.text().line(0) ? BlockMarks.listMark(line) : 0;
+        for (; letters > 0 || isSpace(line.charAt(column)); column++) if (!isSpace(line.charAt(column))) letters--;
+        return column;
+    }
+
+    private static boolean isSpace(char c) {
+        return Character.isWhitespace(c) || Character.isSpaceChar(c);
+    }
+
+    /** Whether its lines are those of a list, and of the file. */
+    private static boolean isPlain(Passage passage) {
+        String text = passage.text();
+        return !text.contains("```") && text.indexOf('\u2028') < 0 && !ChatPassages.isMessage(passage.heading());
+    }
+
+    private static int lastLine(Item item) {
+        return item.text().line(item.text().toString().length() - 1);
+    }
+}
