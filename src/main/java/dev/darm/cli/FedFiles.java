@@ -48,6 +48,9 @@ final class FedFiles {
     /** No file has it, so one that is recorded with it counts as changed. */
     static final Stamp UNREAD = new Stamp(-1, 0);
 
+    /** The same for a file that was sent without an acknowledgement: the nodes may have its documents, or not. */
+    static final Stamp UNSURE = new Stamp(-2, 0);
+
     static final Duration SOON = Duration.ofSeconds(5);
 
     private final Path file;
@@ -115,7 +118,8 @@ final class FedFiles {
         for (Path path : gone) {
             Path now = byName.get(FedInput.lastingName(path));
             if (now == null || now.equals(path)) continue;
-            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents())));
+            get(path)
+                    .ifPresent(fed -> put(now, new Fed(fed.stamp().equals(UNSURE) ? UNSURE : UNREAD, fed.documents())));
             remove(path);
         }
     }

@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
 
 /**
  * Files on their way to a node, in requests of a bounded size. What a file no longer says is withdrawn: an empty document
- * takes the place of the old one. A file counts as fed when the node has acknowledged all its documents.
+ * takes the place of the old one. A file counts as fed when the node has acknowledged all its documents; they are written down before they are sent, for a
+ * node may keep what it does not acknowledge.
  */
 final class Feeding {
 
@@ -52,6 +53,9 @@ final class Feeding {
 
     /** Documents of which no node has any version. */
     private final Set<String> neverTaken = new HashSet<>();
+
+    /** Documents that the record has only because they were sent this time. */
+    private final Set<String> firstSent = new HashSet<>();
 
     private int batchBytes;
     private boolean onlyChanges;
@@ -101,6 +105,8 @@ final class Feeding {
         Optional<Stamp> stamp = stamp(input);
         List<String> old = before.map(Fed::documents).orElse(List.of());
         Map<String, List<String>> oldByText = old.stream().collect(Collectors.groupingBy(Document::text));
+        boolean trusted = onlyChanges
+                && before.filter(fed -> fed.stamp().equals(FedFiles.UNSURE)).isEmpty();
         Set<String> documents = new LinkedHashSet<>();
         try {
             reading.read(
@@ -114,7 +120,7 @@ final class Feeding {
 
                         @Override
                         public boolean keeps(String uri) {
-                            return onlyChanges && documents.addAll(oldByText.getOrDefault(uri, List.of()));
+                            return trusted && documents.addAll(oldByText.getOrDefault(uri, List.of()));
                         }
                     },
                     rest -> {
@@ -166,12 +172,18 @@ final class Feeding {
         text.format().ifPresent(format -> entry.put("format", format));
         batched.add(document);
         batchBytes += text.text().length();
-        if (batchBytes >= MAX_REQUEST_BYTES || batched.size() >= MAX_REQUEST_DOCUMENTS) send();
+        if (batchBytes >= MAX_REQUEST_BYTES || batched.size() >= MAX_REQUEST_DOCUMENTS) sendBatch();
     }
 
     /** Sends what has not gone yet, and writes down which files are fed. */
     void send() {
+        sendBatch();
+        record.ifPresent(FedFiles::save);
+    }
+
+    private void sendBatch() {
         if (!batched.isEmpty()) {
+            record.ifPresent(this::noteAsSent);
             ObjectNode body = NodeApi.JSON.createObjectNode();
             body.set("documents", batch);
             JsonNode results = api.post("/darm/ingest", body, TIMEOUT).path("results");
@@ -181,7 +193,21 @@ final class Feeding {
             batchBytes = 0;
         }
         settleFiles();
-        record.ifPresent(FedFiles::save);
+    }
+
+    /** So a file that is deleted before its acknowledgement is withdrawn all the same. */
+    private void noteAsSent(FedFiles files) {
+        Map<Path, Set<String>> byFile = new HashMap<>();
+        for (Sent document : batched) {
+            if (document.withdrawal() || document.input().standard()) continue;
+            Set<String> known = byFile.computeIfAbsent(
+                    document.input().path(),
+                    path -> new LinkedHashSet<>(
+                            files.get(path).map(Fed::documents).orElse(List.of())));
+            if (known.add(document.uri())) firstSent.add(document.uri());
+        }
+        byFile.forEach((path, documents) -> files.put(path, new Fed(FedFiles.UNSURE, List.copyOf(documents))));
+        files.save();
     }
 
     /** After a {@link #send} that failed: says nothing of the files that it was for, which are to be read again. */
@@ -212,9 +238,10 @@ final class Feeding {
             }
             case "FAILED" -> failed.put(document.uri(), reason);
             default -> {
-                boolean fedBefore = record.flatMap(fed -> fed.get(input.path()))
-                        .filter(fed -> fed.documents().contains(document.uri()))
-                        .isPresent();
+                boolean fedBefore = !firstSent.contains(document.uri())
+                        && record.flatMap(fed -> fed.get(input.path()))
+                                .filter(fed -> fed.documents().contains(document.uri()))
+                                .isPresent();
                 if (!fedBefore) neverTaken.add(document.uri());
                 skipped.put(
                         document.uri(),

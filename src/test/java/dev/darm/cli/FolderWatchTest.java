@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A folder kept in step with a node, on a clock of its own. */
 class FolderWatchTest {
@@ -90,6 +92,22 @@ class FolderWatchTest {
         assertThat(settle()).containsExactly("c.md=");
         assertThat(settle()).isEmpty();
         assertThat(told.toString().lines()).hasSize(4).last().asString().contains("1 withdrawn", "c.md");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 503})
+    void aFileThatIsDeletedBeforeItWasAcknowledgedIsWithdrawnAlsoAfterAStart(int status) throws IOException {
+        node.says("/darm/ingest", status, "{\"results\": [{\"status\": \"FAILED\", \"reason\": \"no copy\"}]}");
+        Path file = write("a.md", "one");
+        settle();
+        assertThat(told.toString()).containsAnyOf("Not stored yet", "No node answers");
+
+        Files.delete(file);
+        node.takesDocuments();
+        watch = started();
+
+        assertThat(settle()).containsExactly("a.md=");
+        assertThat(settle()).isEmpty();
     }
 
     @Test
