@@ -15,8 +15,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
@@ -98,8 +101,13 @@ final class StatusCommand implements Callable<Integer> {
             JsonNode best = answers.stream()
                     .filter(one -> one.path("ready").asBoolean())
                     .findFirst()
-                    .orElse(answers.getFirst());
+                    .orElseGet(() -> Collections.max(answers, Comparator.comparingLong(one -> one.path("height")
+                            .asLong())));
             details(best, out);
+            if (!best.path("ready").asBoolean())
+                out.printf(
+                        "           no node is ready: that is only what %s has read and heard so far%n",
+                        best.path("node").asText());
             if (target.isOfTheFolder(addresses.get(0)))
                 LostVotes.of(target.nodesOfTheFolder(), best).forEach(lost -> out.println("           " + lost));
             if (all) rest(best, out);
@@ -159,6 +167,10 @@ final class StatusCommand implements Callable<Integer> {
         for (JsonNode absent : status.path("absent"))
             trouble.add(absent.asText() + (status.path("asleep").has(absent.asText()) ? " (asleep)" : " (absent)"));
         if (!trouble.isEmpty()) out.println("members    " + join(trouble));
+        for (String name : twins(status))
+            out.printf(
+                    "members    %s runs twice, as after a copy of its disk: one of the two gets no blocks, and its seat is lost if both vote. Stop the copy%n",
+                    name);
         long withdrawn = counts.path("ltm withdrawn").asLong();
         out.printf(
                 "memory     %s agreed on%s, from %s; %s in short-term memory%n",
@@ -189,6 +201,21 @@ final class StatusCommand implements Callable<Integer> {
         String waiting = status.path("waiting").asText("");
         boolean forked = status.path("step").asText().equals(LedgerStatus.FORKED);
         if (!waiting.isEmpty()) out.println("           " + (forked ? "" : "not moving: ") + waiting);
+    }
+
+    /** The names that several members have which all answer, each with their addresses. */
+    private static List<String> twins(JsonNode status) {
+        Map<String, List<String>> addresses = new TreeMap<>();
+        for (JsonNode member : status.path("members"))
+            if (member.path("reachable").asBoolean()
+                    && member.path("status").asText().equals("Up"))
+                addresses
+                        .computeIfAbsent(member.path("name").asText(), _ -> new ArrayList<>())
+                        .add(member.path("address").asText());
+        return addresses.entrySet().stream()
+                .filter(one -> one.getValue().size() > 1)
+                .map(one -> one.getKey() + " (" + join(one.getValue()) + ")")
+                .toList();
     }
 
     private static void rest(JsonNode status, PrintWriter out) {

@@ -37,6 +37,26 @@ class StatusCommandTest {
     }
 
     @Test
+    void whileNoNodeIsReadyTheFurthestSpeaksAndATwinAndAWrongClockAreToldOf() throws IOException {
+        String status = """
+                {"node": "%s", "ready": false, "height": %d, "clock": "set the clock right", "counts": {}, "members": [
+                 {"name": "node-4", "address": "a:1", "status": "Up", "reachable": true},
+                 {"name": "node-4", "address": "b:1", "status": "Up", "reachable": true},
+                 {"name": "node-3", "address": "c:1", "status": "Up", "reachable": false},
+                 {"name": "node-3", "address": "d:1", "status": "Up", "reachable": true}]}""";
+        try (CannedNode behind = new CannedNode().says("/darm/status", 200, status.formatted("node-1", 3));
+                CannedNode ahead = new CannedNode().says("/darm/status", 200, status.formatted("node-2", 67))) {
+
+            CannedNode.Ran ran = CannedNode.run("status", "--node", behind.address() + "," + ahead.address());
+
+            assertThat(ran.out())
+                    .contains("chain      height 67", "only what node-2 has read", "set the clock right")
+                    .contains("node-4 (a:1, b:1) runs twice")
+                    .containsOnlyOnce("runs twice");
+        }
+    }
+
+    @Test
     void aNodeThatSleepsIsNotTakenForOneThatHangs() throws IOException {
         try (CannedNode node = new CannedNode();
                 CannedNode asleep = new CannedNode()) {
