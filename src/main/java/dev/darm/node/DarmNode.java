@@ -4,6 +4,10 @@ import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.BehaviorSignalInterceptor;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
+import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -43,6 +47,10 @@ public final class DarmNode {
 
     private static final long START_TIMEOUT_SECONDS = 600;
     private static final long END_TIMEOUT_SECONDS = 30;
+
+    /** Once the node's own actors have ended, what is left are Akka's connections, which at times never do. */
+    private static final long CONNECTIONS_SECONDS = 5;
+
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
     /** While a node starts, so many of its looks bring one at the heap. */
@@ -52,12 +60,18 @@ public final class DarmNode {
 
     private final NodeConfig config;
     private final ActorSystem<NodeGuardian.Command> system;
-    private final CompletionStage<Done> leaves;
+    private final WayOut way;
 
-    private DarmNode(NodeConfig config, ActorSystem<NodeGuardian.Command> system, CompletionStage<Done> leaves) {
+    /**
+     * @param leaves completes when nothing is left of the orderly shutdown but the end of the actor system
+     * @param left completes when the guardian has ended, behind all of the node's own actors
+     */
+    private record WayOut(CompletableFuture<Done> leaves, CompletableFuture<Done> left) {}
+
+    private DarmNode(NodeConfig config, ActorSystem<NodeGuardian.Command> system, WayOut way) {
         this.config = config;
         this.system = system;
-        this.leaves = leaves;
+        this.way = way;
     }
 
     /**
@@ -102,17 +116,20 @@ public final class DarmNode {
                 self.port(),
                 self.httpAddress());
         CompletableFuture<Done> ended = ended().toCompletableFuture();
-        CompletableFuture<Object> leaving = CompletableFuture.anyOf(leaves.toCompletableFuture(), ended);
+        CompletableFuture<Object> leaving = CompletableFuture.anyOf(way.leaves(), ended);
         HeapKeeper heap = new HeapKeeper();
         tellWhenReady(leaving, heap);
         while (!isDone(leaving)) heap.look();
         try {
-            ended.get(END_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture.anyOf(way.left(), ended).get(END_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            ended.get(CONNECTIONS_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            LOG.error(
-                    "node {} did not come to its end within {} s, and its process ends",
-                    self.name(),
-                    END_TIMEOUT_SECONDS);
+            if (way.left().isDone()) LOG.info("node {} has ended, and does not wait for its connections", self.name());
+            else
+                LOG.error(
+                        "node {} did not come to its end within {} s, and its process ends",
+                        self.name(),
+                        END_TIMEOUT_SECONDS);
         } catch (ExecutionException e) {
             LOG.error("node {} did not come to its end, and its process ends", self.name(), e);
         }
@@ -198,27 +215,36 @@ public final class DarmNode {
         return NodeGuardian.create(context -> NodeActors.start(context, config, material, token, models));
     }
 
-    /** Completes {@code leaves} when nothing is left of the orderly shutdown but the end of the actor system. */
-    private static Behavior<NodeGuardian.Command> telling(
-            CompletableFuture<Done> leaves, Behavior<NodeGuardian.Command> guardian) {
+    private static Behavior<NodeGuardian.Command> telling(WayOut way, Behavior<NodeGuardian.Command> guardian) {
         return Behaviors.setup(context -> {
             CoordinatedShutdown.get(context.getSystem())
                     .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "tell-the-process", () -> {
-                        leaves.complete(Done.getInstance());
-                        return leaves;
+                        way.leaves().complete(Done.getInstance());
+                        return way.leaves();
                     });
-            return guardian;
+            return Behaviors.intercept(
+                    () -> new BehaviorSignalInterceptor<NodeGuardian.Command>() {
+                        @Override
+                        public Behavior<NodeGuardian.Command> aroundSignal(
+                                TypedActorContext<NodeGuardian.Command> own,
+                                Signal signal,
+                                SignalTarget<NodeGuardian.Command> target) {
+                            if (signal instanceof PostStop) way.left().complete(Done.getInstance());
+                            return target.apply(own, signal);
+                        }
+                    },
+                    guardian);
         });
     }
 
     /** Starts a node with other actors than DARM's own. */
     static DarmNode start(NodeConfig config, Config process, Behavior<NodeGuardian.Command> guardian) {
         ActorSystem<NodeGuardian.Command> system = null;
-        CompletableFuture<Done> leaves = new CompletableFuture<>();
+        WayOut way = new WayOut(new CompletableFuture<>(), new CompletableFuture<>());
         try {
             system = ActorSystem.create(
-                    telling(leaves, guardian), config.cluster().name(), process.withFallback(config.all()));
-            DarmNode node = new DarmNode(config, system, leaves);
+                    telling(way, guardian), config.cluster().name(), process.withFallback(config.all()));
+            DarmNode node = new DarmNode(config, system, way);
             // opens the data folder, so that a folder in use is a failure to start and not of some actor
             WorldExtension.of(system);
             GatewayServer.start(system).toCompletableFuture().get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -16,17 +16,20 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Asks the listed nodes where they are until {@link Founding} knows which cluster this one joins, or that it begins one. */
+/** Asks the listed nodes where they are until {@link Founding} knows which cluster this one joins, or that it begins one; and again where it is not let in. */
 final class Gathering extends AbstractBehavior<Gathering.Command> {
 
     sealed interface Command {}
 
     private record Tick() implements Command {}
+
+    private record LookAround() implements Command {}
 
     /** The answer of {@code node} to a question that was asked at {@code asked}. */
     private record Answered(String node, Optional<Heard> heard, Instant asked) implements Command {}
@@ -34,15 +37,25 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
     /** Whoever answers is asked again so soon. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
+    /** A node that is no member so long after it asked to be one looks around again: those that it asked may have died. */
+    private static final Duration JOINS_WITHIN = Founding.FRESH.plusSeconds(5);
+
     private final TimerScheduler<Command> timers;
     private final ClusterSettings settings;
     private final Cluster cluster;
     private final World world;
     private final Herald herald;
     private final Inquiry inquiry;
-    private final Founding founding;
+    private final Notary notary;
     private final String self;
     private final Set<String> asked = new HashSet<>();
+    private Founding founding;
+
+    /** Those that Akka asks to let this node in, again and again. */
+    private List<Address> seeds = List.of();
+
+    /** Whether it waits for them, and asks nobody. */
+    private boolean joining;
 
     /** Lets the node say where it is, find its cluster, and watch whether there is a second one. */
     static void start(ActorContext<?> context, NodeConfig config, Notary notary) {
@@ -65,10 +78,15 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
         this.world = WorldExtension.of(context.getSystem());
         this.herald = Herald.of(context.getSystem());
         this.inquiry = new Inquiry(context.getSystem(), notary);
+        this.notary = notary;
+        this.founding = lookAround();
+    }
+
+    private Founding lookAround() {
+        timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
         // where nobody else is listed there is no other cluster to find
         Duration looking = settings.nodes().size() == 1 ? Duration.ZERO : settings.formAfter();
-        this.founding = new Founding(self, notary, world.elapsed().plus(looking));
-        timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
+        return new Founding(self, notary, world.elapsed().plus(looking));
     }
 
     @Override
@@ -82,8 +100,15 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
                 ask();
                 yield step();
             }
+            case LookAround() -> {
+                if (isMember()) yield done();
+                joining = false;
+                founding = lookAround();
+                yield this;
+            }
             case Answered(String node, Optional<Heard> heard, Instant at) -> {
                 asked.remove(node);
+                if (joining) yield this;
                 heard.ifPresent(one -> founding.hear(one, at));
                 yield step();
             }
@@ -100,7 +125,7 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
     }
 
     private Behavior<Command> step() {
-        if (!cluster.selfMember().status().equals(MemberStatus.removed())) return done();
+        if (isMember()) return done();
         Founding.Step step = founding.step(world.elapsed());
         herald.leavesItTo(founding.founder());
         return switch (step) {
@@ -110,12 +135,26 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
                 cluster.manager().tell(Join.create(cluster.selfMember().address()));
                 yield done();
             }
-            case Founding.Join(List<Address> addresses) -> {
-                getContext().getLog().info("{} joins the cluster of {}", self, addresses);
-                cluster.manager().tell(new JoinSeedNodes(addresses));
-                yield done();
-            }
+            case Founding.Join(List<Address> addresses) -> join(addresses);
         };
+    }
+
+    /** To be told the seeds anew has Akka begin anew, and put off the time at which it gives up. */
+    private Behavior<Command> join(List<Address> addresses) {
+        if (Collections.disjoint(seeds, addresses)) {
+            getContext().getLog().info("{} joins the cluster of {}", self, addresses);
+            cluster.manager().tell(new JoinSeedNodes(addresses));
+            seeds = addresses;
+        }
+        joining = true;
+        herald.leavesItTo(Optional.empty());
+        timers.cancelAll();
+        timers.startSingleTimer(new LookAround(), JOINS_WITHIN);
+        return this;
+    }
+
+    private boolean isMember() {
+        return !cluster.selfMember().status().equals(MemberStatus.removed());
     }
 
     private Behavior<Command> done() {

@@ -9,6 +9,7 @@ import dev.darm.codec.Hash;
 import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.GatewayPort.FindView;
 import dev.darm.gateway.port.GatewayPort.NodeView;
+import dev.darm.gateway.port.GatewayPort.StatusView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.recall.MemoryFilter;
@@ -268,6 +269,23 @@ class ComingBackSimTest {
 
     private static @Nullable String clock(Fleet fleet, String node) {
         return PortCalls.of(fleet, fleet.node(node), GatewayPort::status).clock();
+    }
+
+    @Test
+    void aNodeWhoseOnlyWayIntoAClusterDiesHelpsToBeginAnother() {
+        FourNodes.run(fleet -> {
+            for (String node : List.of("n2", "n3", "n4")) fleet.node(node).crash();
+            start(fleet, "n4");
+            pass(fleet, 3);
+            fleet.node("n1").crash();
+
+            for (String node : List.of("n2", "n3")) start(fleet, node);
+            pass(fleet, 40);
+
+            StatusView status = PortCalls.of(fleet, fleet.node("n4"), GatewayPort::status);
+            assertThat(status.ready()).isTrue();
+            assertThat(status.uptimeSeconds()).isGreaterThan(40);
+        });
     }
 
     @Test
