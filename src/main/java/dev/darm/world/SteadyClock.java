@@ -119,7 +119,7 @@ public final class SteadyClock {
         return disputed;
     }
 
-    /** What an operator should set right, in words; empty while the machine's clock tells the time that the nodes go by. */
+    /** The fault that an operator should set right, in words; empty while the machine's clock tells the time that the nodes go by. */
     public synchronized Optional<String> trouble() {
         Instant now = now();
         Instant read = machine();

@@ -90,7 +90,7 @@ public final class DocumentStatus {
                                 || Assertion.closed(line) && !BlockMarks.keyValue(line) && !line.startsWith("#"));
     }
 
-    /** What follows its colon, or the lines of its section. */
+    /** The words behind its colon, or the lines of its section. */
     private static List<String> values(List<String> lines, int at) {
         Matcher status = STATUS.matcher(words(lines.get(at)));
         if (status.matches()
