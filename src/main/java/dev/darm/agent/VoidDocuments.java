@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 /** A document whose {@link DocumentStatus} says that it does not hold answers questions on itself and on the past, and none on how things are. */
 final class VoidDocuments {
 
-    private static final Pattern ON_THE_PAST = Pattern.compile(
-            "(?i)\\b(?:did|was|were|used to|old|former(?:ly)?|original(?:ly)?|earlier|status|propos\\p{L}++|supersed\\p{L}++|obsolete|deprecated|rejected|withdrawn)\\b");
+    private static final Pattern ON_ITSELF_OR_THE_PAST = Pattern.compile(
+            "(?i)\\b(?:did|was|were|used to|old|former(?:ly)?|original(?:ly)?|earlier|status|adrs?|rfcs?|peps?|authors?|wrote|propos\\p{L}++|supersed\\p{L}++|obsolete|deprecated|rejected|withdrawn)\\b");
 
     private VoidDocuments() {}
 
@@ -44,7 +44,7 @@ final class VoidDocuments {
     private static Optional<String> status(String question, Candidate one) {
         return DocumentStatus.in(one.heading())
                 .filter(_ -> SourceRef.uris(one.sources()).size() == 1
-                        && !ON_THE_PAST.matcher(question).find()
+                        && !ON_ITSELF_OR_THE_PAST.matcher(question).find()
                         && !namesItsNumber(question, one));
     }
 

@@ -38,18 +38,20 @@ final class FedFiles {
      * A file when it was fed.
      *
      * @param documents the URIs of what it gave; none when it was left out
+     * @param acknowledged false where they were only sent: the nodes may have them, or not
      */
-    record Fed(Stamp stamp, List<String> documents) {
+    record Fed(Stamp stamp, List<String> documents, boolean acknowledged) {
         Fed {
             documents = List.copyOf(documents);
+        }
+
+        Fed(Stamp stamp, List<String> documents) {
+            this(stamp, documents, true);
         }
     }
 
     /** No file has it, so one that is recorded with it counts as changed. */
     static final Stamp UNREAD = new Stamp(-1, 0);
-
-    /** The same for a file that was sent without an acknowledgement: the nodes may have its documents, or not. */
-    static final Stamp UNSURE = new Stamp(-2, 0);
 
     static final Duration SOON = Duration.ofSeconds(5);
 
@@ -89,6 +91,13 @@ final class FedFiles {
         return Optional.ofNullable(known.get(path));
     }
 
+    /** Whether the nodes have acknowledged the file as it is with {@code stamp}. */
+    boolean has(Path path, Stamp stamp) {
+        return get(path)
+                .filter(fed -> fed.acknowledged() && fed.stamp().equals(stamp))
+                .isPresent();
+    }
+
     /** All that lie below {@code folder} or did. */
     Map<Path, Fed> below(Path folder) {
         Path root = folder.toAbsolutePath().normalize();
@@ -118,8 +127,7 @@ final class FedFiles {
         for (Path path : gone) {
             Path now = byName.get(FedInput.lastingName(path));
             if (now == null || now.equals(path)) continue;
-            get(path)
-                    .ifPresent(fed -> put(now, new Fed(fed.stamp().equals(UNSURE) ? UNSURE : UNREAD, fed.documents())));
+            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents(), fed.acknowledged())));
             remove(path);
         }
     }
@@ -158,6 +166,7 @@ final class FedFiles {
         new TreeMap<>(all).forEach((path, fed) -> {
             ObjectNode entry = files.putObject(path.toString());
             entry.put("size", fed.stamp().size()).put("modified", fed.stamp().modified());
+            if (!fed.acknowledged()) entry.put("acknowledged", false);
             fed.documents().forEach(entry.putArray("documents")::add);
         });
         Path next = file.resolveSibling(file.getFileName() + ".new");
@@ -176,7 +185,9 @@ final class FedFiles {
                 fed.path("documents").forEach(uri -> documents.add(uri.asText()));
                 Stamp stamp = new Stamp(
                         fed.path("size").asLong(), fed.path("modified").asLong());
-                known.put(Path.of(entry.getKey()), new Fed(stamp, documents));
+                known.put(
+                        Path.of(entry.getKey()),
+                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true)));
             }
             return known;
         } catch (IOException e) {

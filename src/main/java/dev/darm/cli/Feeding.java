@@ -105,8 +105,7 @@ final class Feeding {
         Optional<Stamp> stamp = stamp(input);
         List<String> old = before.map(Fed::documents).orElse(List.of());
         Map<String, List<String>> oldByText = old.stream().collect(Collectors.groupingBy(Document::text));
-        boolean trusted = onlyChanges
-                && before.filter(fed -> fed.stamp().equals(FedFiles.UNSURE)).isEmpty();
+        boolean trusted = onlyChanges && before.map(Fed::acknowledged).orElse(true);
         Set<String> documents = new LinkedHashSet<>();
         try {
             reading.read(
@@ -197,16 +196,17 @@ final class Feeding {
 
     /** So a file that is deleted before its acknowledgement is withdrawn all the same. */
     private void noteAsSent(FedFiles files) {
-        Map<Path, Set<String>> byFile = new HashMap<>();
+        Map<FedInput, Set<String>> byFile = new HashMap<>();
         for (Sent document : batched) {
             if (document.withdrawal() || document.input().standard()) continue;
             Set<String> known = byFile.computeIfAbsent(
-                    document.input().path(),
-                    path -> new LinkedHashSet<>(
-                            files.get(path).map(Fed::documents).orElse(List.of())));
+                    document.input(),
+                    input -> new LinkedHashSet<>(
+                            files.get(input.path()).map(Fed::documents).orElse(List.of())));
             if (known.add(document.uri())) firstSent.add(document.uri());
         }
-        byFile.forEach((path, documents) -> files.put(path, new Fed(FedFiles.UNSURE, List.copyOf(documents))));
+        byFile.forEach((input, documents) ->
+                files.put(input.path(), new Fed(stamp(input).orElse(FedFiles.UNREAD), List.copyOf(documents), false)));
         files.save();
     }
 

@@ -1,6 +1,5 @@
 package dev.darm.cli;
 
-import dev.darm.cli.FedFiles.Fed;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
@@ -123,8 +122,7 @@ final class FolderWatch {
             record.followMails(folder, there);
             there.passedOver().forEach((path, why) -> troubles.add(path + " is left out: " + why));
             there.files().forEach((path, stamp) -> {
-                if (!record.get(path).map(Fed::stamp).equals(Optional.of(stamp)))
-                    different.put(path, Optional.of(stamp));
+                if (!record.has(path, stamp)) different.put(path, Optional.of(stamp));
             });
             GoneFiles gone = GoneFiles.of(folder, there, record);
             gone.toWithdraw(withdrawAll).forEach(path -> different.put(path, Optional.empty()));

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,7 +27,7 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
         Map<Path, Fed> known = record.below(folder);
         Set<Stamp> arrived = new HashSet<>();
         there.files().forEach((path, stamp) -> {
-            if (!record.get(path).map(Fed::stamp).equals(Optional.of(stamp))) arrived.add(stamp);
+            if (!record.has(path, stamp)) arrived.add(stamp);
         });
         List<Path> gone = new ArrayList<>();
         Set<Path> doubtful = new HashSet<>();

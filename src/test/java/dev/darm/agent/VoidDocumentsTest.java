@@ -41,6 +41,9 @@ class VoidDocumentsTest {
             strings = {
                 "# ADR-3: Storage~~Status: Accepted, supersedes ADR-1",
                 "# ADR-3: Storage~~Status: Superseded by ADR-9 in part",
+                "# ADR-3~~## Status~~Accepted~~Superseded by: N/A",
+                "# ADR-3~~## Status~~- [ ] Deprecated~- [x] Accepted",
+                "# Storage (deprecated)",
                 "# Shop~~## Old till~~Status: Obsolete",
                 "# Shop~~Status: Superseded~~Status: Accepted"
             })

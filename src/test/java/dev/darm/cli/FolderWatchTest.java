@@ -111,6 +111,19 @@ class FolderWatchTest {
     }
 
     @Test
+    void aFileThatIsRenamedBeforeItWasAcknowledgedWaitsForItsOldNameToGo() throws IOException {
+        node.says("/darm/ingest", 503, "{}");
+        Path file = write("a.md", "one");
+        settle();
+
+        Files.move(file, notes.resolve("c.md"));
+        node.takesDocuments().says("/darm/memory", 200, """
+                {"entries": [{"standing": "HELD", "sources": [{"uri": "%s"}]}]}""".formatted(file));
+
+        assertThat(settle()).containsExactly("a.md=");
+    }
+
+    @Test
     void keysAndTheDataOfNodesAreNotFed() throws IOException {
         Files.createDirectories(notes.resolve("darm/data/local"));
         write("darm/data/local/genesis.json", "{}");

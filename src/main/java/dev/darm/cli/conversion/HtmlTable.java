@@ -85,7 +85,8 @@ final class HtmlTable {
             if (rest.get(at).isOneCell()
                     && !rest.get(at + 1).isOneCell()
                     && TableGrid.namesRows(
-                            rest.get(at).own().getFirst(), rest.get(heads).isOneCell()))
+                            rest.get(at).own().getFirst(),
+                            at == heads || rest.get(heads).title()))
                 rest.set(at, rest.get(at).asTitle());
         if (titled) {
             if (headless) rest.replaceAll(row -> row.isOneCell() ? row.asTitle() : row);

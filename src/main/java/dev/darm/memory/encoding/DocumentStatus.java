@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The word by which a document says at its top that it does not hold: "Status: Superseded by ADR-9". It is put behind the outermost heading of all passages, for each of
@@ -24,13 +25,17 @@ public final class DocumentStatus {
 
     /** The second spelling is that of adr-tools. */
     private static final Pattern ENDED = Pattern.compile(
-            "(?i)[^\\p{L}\\d]{0,4}(?<word>super[sc]eded|obsolete|deprecated|rejected|withdrawn)(?:[\"'.]?\\s*+$| (?:by|on|in favou?r|as of|since)\\b| [-\u2013\u2014(\\d]|,)(?!.*\\b(?:part|accepted))");
+            "(?i)[^\\p{L}\\d]{0,4}(?<word>super[sc]eded|obsolete|deprecated|rejected|withdrawn)(?:[\"'.]?\\s*+$| (?:by|on|in favou?r|as of|since)\\b| [-\u2013\u2014(\\d]|,)(?!.*\\b(?:part|accepted|n/a|none|xxx))");
 
-    /** An application that was rejected took place all the same; only what a proposal says depends on what became of it. */
+    /** As adr-tools add it below the status that there was. */
+    private static final Pattern SUCCESSOR = Pattern.compile("(?i)super[sc]eded by (?:\\[|ADR).{0,20}\\d");
+
+    /** An application that was rejected took place all the same, and an obsolete printer still stands somewhere; only what a proposal says depends on what became of it. */
     private static final Pattern OF_A_PROPOSAL = Pattern.compile(
             "(?i)[#=\\s]*+(?:\\d[\\d.]*+ )?(?:decision(?: outcome)?|proposal|specification|motivation|rationale)[=\\s]*+");
 
-    private static final Pattern MARK = Pattern.compile("\\((superseded|obsolete|deprecated|rejected|withdrawn)\\)$");
+    private static final Pattern MARK =
+            Pattern.compile("\\(marked (superseded|obsolete|deprecated|rejected|withdrawn)\\)$");
 
     private DocumentStatus() {}
 
@@ -51,7 +56,7 @@ public final class DocumentStatus {
     private static Passage marked(Passage passage, String word) {
         if (ChatPassages.isMessage(passage.heading()) || in(passage.heading()).isPresent()) return passage;
         List<String> headings = new ArrayList<>(Headings.split(passage.heading()));
-        headings.set(0, (headings.getFirst() + " (" + word + ")").strip());
+        headings.set(0, (headings.getFirst() + " (marked " + word + ")").strip());
         return new Passage(
                 passage.uri(), passage.firstLine(), Headings.join(headings), passage.text(), passage.triple());
     }
@@ -64,9 +69,7 @@ public final class DocumentStatus {
                 .map(ENDED::matcher)
                 .filter(Matcher::lookingAt)
                 .map(ended -> ended.group("word").toLowerCase(Locale.ROOT).replace("superc", "supers"))
-                .filter(word -> word.equals("superseded")
-                        || word.equals("obsolete")
-                        || lines.stream().anyMatch(OF_A_PROPOSAL.asMatchPredicate()))
+                .filter(word -> word.equals("superseded") || lines.stream().anyMatch(OF_A_PROPOSAL.asMatchPredicate()))
                 .findFirst();
     }
 
@@ -90,20 +93,26 @@ public final class DocumentStatus {
                                 || Assertion.closed(line) && !BlockMarks.keyValue(line) && !line.startsWith("#"));
     }
 
-    /** The words behind its colon, or the lines of its section. */
+    /** The words behind its colon, or the first line of its section and those that name a successor. */
     private static List<String> values(List<String> lines, int at) {
         Matcher status = STATUS.matcher(words(lines.get(at)));
         if (status.matches()
                 && status.group("value") != null
                 && !status.group("value").isEmpty()) return List.of(status.group("value"));
-        return lines.subList(at + 1, Math.min(lines.size(), at + 6)).stream()
-                .takeWhile(line -> BlockMarks.heading(line).isEmpty())
+        List<String> section = lines.subList(at + 1, Math.min(lines.size(), at + 6)).stream()
+                .takeWhile(line -> BlockMarks.heading(line).isEmpty() && !line.contains("<!--"))
                 .map(DocumentStatus::words)
+                .filter(line -> !line.isEmpty() && BlockMarks.underline(line) == 0)
+                .toList();
+        return Stream.concat(
+                        section.stream().limit(1),
+                        section.stream().filter(line -> SUCCESSOR.matcher(line).lookingAt()))
                 .toList();
     }
 
+    /** None of a choice that is not ticked. */
     private static String words(String line) {
-        return line.length() > LONGEST_LINE
+        return line.length() > LONGEST_LINE || line.contains("[ ]")
                 ? ""
                 : line.substring(BlockMarks.listMark(line)).replace("*", "").strip();
     }

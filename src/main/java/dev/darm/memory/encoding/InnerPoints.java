@@ -40,7 +40,7 @@ final class InnerPoints {
 
     /** A question that the next words answer, which say little without it: "Is the dog allowed? No, the landlord forbids it." */
     private static final Pattern ANSWERED = Pattern.compile(
-            "(?<=[\\p{L}\\p{N}`)])\\?(?=(?: {1,2}|\\n[ \\t]{0,8})(?:Yes|No|Yep|Nope|Maybe|Probably|Not yet|Not really|Ja|Nein|Oui|Non|S\u00ED)(?:[,;:]| [-\u2013\u2014] ))");
+            "(?<=[\\p{L}\\p{N}`)])\\?(?=(?: {1,2}|\\n[ \\t]{0,8})(?:Yes|No|Yep|Nope|Not yet|Not really|Ja|Nein|Oui|Non|S\u00ED)(?:[,;:]| [-\u2013\u2014] )(?<reason>[^.!?]{1,300}+))");
 
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final BeforeAPoint COUNTED = BeforeAPoint.of(
@@ -101,7 +101,10 @@ final class InnerPoints {
             kept = one.replaced(kept, found -> POINT);
         kept = YES.matcher(kept).replaceFirst(POINT);
         if (kept.contains("? ")) kept = CASE_ASKED.matcher(kept).replaceAll("$1\uFF1F");
-        if (kept.indexOf('?') >= 0) kept = ANSWERED.matcher(kept).replaceAll("\uFF1F");
+        if (kept.indexOf('?') >= 0)
+            kept = ANSWERED.matcher(kept)
+                    .replaceAll(
+                            asked -> Terms.informative(asked.group("reason")).isEmpty() ? "?" : "\uFF1F");
         if (kept.contains(".."))
             kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         if (kept.contains("...") || kept.indexOf('\u2026') >= 0)

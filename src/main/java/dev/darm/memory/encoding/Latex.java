@@ -44,7 +44,7 @@ final class Latex {
     private static final Pattern WITHIN =
             Pattern.compile("\\\\(?:href\\{[^{}]*+}|url)\\{(?<shown>[^{}]*+)}|\\\\(?<name>[a-zA-Z]++)(?:\\{})?");
 
-    private static final Pattern WHOLE_LINE = Pattern.compile("\\{[^{}\\n]{1,200}+} *+\\n *+\\n");
+    private static final Pattern WHOLE_LINE = Pattern.compile("\\{[^{}\\n]{1,200}+} *+\\n *+(?:\\n|\\\\begin)");
 
     private static final Pattern NUMBERED = Pattern.compile("\\{\\d{1,2}[a-z]?}\\{\\p{Lu}\\p{Ll}");
     private static final Pattern ONLY_A_SECTION = Pattern.compile("\\\\(\\w++)\\*?\\{#1}");

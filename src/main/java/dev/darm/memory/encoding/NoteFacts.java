@@ -141,7 +141,7 @@ record NoteFacts(
     private static SortedMap<Integer, String> items(List<String> lines, int at, int closing) {
         SortedMap<Integer, String> items = new TreeMap<>();
         String key = lines.get(at).stripTrailing();
-        if (!key.endsWith(":") || !Character.isLetter(key.charAt(0))) return items;
+        if (!key.endsWith(":") || !FIELD.matcher(key + " x").matches()) return items;
         for (int next = at + 1; next < closing; next++) {
             String line = lines.get(next);
             if (line.isBlank()) continue;

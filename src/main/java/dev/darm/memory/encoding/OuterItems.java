@@ -14,14 +14,18 @@ import java.util.stream.Collectors;
 /** Items of a list whose beginning says of what the rest speaks, and would not reach it: a long lead-in, and a name before several sentences. */
 final class OuterItems {
 
-    /** "Lava Field: A mossy plain." */
+    /** "Lava Field: A mossy plain." One word alone, and words with small letters, are mostly a verdict on the first sentence: "Myth:", "Old limit:". */
     private static final Pattern NAMED = Pattern.compile(
-            "(?<name>\\p{Lu}[\\p{L}\\p{N}'\u2019-]{1,30}+(?: [\\p{L}\\p{N}&'\u2019-]{1,30}+){0,4}): (?=\\S)");
+            "(?<name>\\p{Lu}[\\p{L}\\p{N}'\u2019-]{1,30}+(?: [\\p{L}\\p{N}&'\u2019-]{1,30}+){0,3} \\p{Lu}[\\p{L}\\p{N}'\u2019-]{1,30}+): (?=\\S)");
 
-    /** They tell what kind of thing the first sentence is, and need not hold for the next. */
+    /** With one of these it is such a verdict all the same. */
     private static final Pattern NO_NAME = Pattern.compile(
-            "(?i)(?:to ?do|done|action|next|open|note|tip|hint|example|update|edit|correction|condition|proposal|on the proposal|question|answer|step|warning|important|caution|never|do not"
-                    + "|hinweis|bedingung|condici\u00F3n)s?\\b.*");
+            "(?i)\\b(?:do|done|action|next|open|note|tip|example|update|correction|proposal|idea|option|question|answer|step|warning|important|never|not|no"
+                    + "|myth|wrong|false|bad|good|old|new|former|previous|current|before|after|pro|con|\\p{L}+[^e\\W]ed)s?\\b");
+
+    /** The name does not reach beyond a sentence that turns to something else. */
+    private static final Pattern TURNS =
+            Pattern.compile("(?:But|However|Instead|Actually|Otherwise|Now|In fact|Unlike)\\b");
 
     private OuterItems() {}
 
@@ -81,7 +85,7 @@ final class OuterItems {
         return Optional.of(named)
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group("name"))
-                .filter(name -> !NO_NAME.matcher(name).matches()
+                .filter(name -> !NO_NAME.matcher(name).find()
                         && Assertion.words(name).stream().skip(1).noneMatch(Assertion::verb)
                         && NamedDate.in(name).isEmpty()
                         && !Terms.informative(name).isEmpty());
@@ -92,7 +96,8 @@ final class OuterItems {
         String words = item.text().toString();
         List<Sentences.Span> later = Sentences.of(words).stream()
                 .skip(1)
-                .takeWhile(span -> !BlockMarks.keyValue(words.substring(span.from(), span.to())))
+                .takeWhile(span -> !BlockMarks.keyValue(words.substring(span.from(), span.to()))
+                        && !TURNS.matcher(words).region(span.from(), span.to()).lookingAt())
                 .toList();
         for (Sentences.Span span : later.reversed()) {
             String sentence = words.substring(span.from(), span.to());

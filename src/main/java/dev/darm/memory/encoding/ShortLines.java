@@ -50,7 +50,7 @@ final class ShortLines {
             Pattern.compile("of|are|include|includes|including|comprises|requires|namely|aus|sind|umfasst");
 
     private static final Pattern RELEASE = Pattern.compile(
-            "(?:[Vv]ersion )?\\[?v?\\d{1,4}\\.\\d{1,3}\\.\\d{1,4}(?:-[\\w.]{1,20})?]? (?:[-\u2013\u2014/] |\\()(?<day>\\d{4}-\\d\\d-\\d\\d)\\)?");
+            "(?:[Vv]ersion )?\\[?v?\\d{1,4}\\.\\d{1,3}\\.\\d{1,3}(?:-[\\w.]{1,20})?]? (?:[-\u2013\u2014/] |\\()(?<day>\\d{4}-\\d\\d-\\d\\d)\\)?");
 
     private final List<String> lines;
 

@@ -20,8 +20,8 @@ public final class TableGrid {
 
     private static final Pattern NO_LONGER =
             Pattern.compile("(?i)(?:discontinued|deprecated|retired|former|archived|obsolete|unsupported|planned)\\b");
-    private static final Pattern OF_A_TIMETABLE =
-            Pattern.compile("(?i)\\b(?:break|lunch|dinner|breakfast|coffee|registration|welcome|keynote|pause)\\b");
+    private static final Pattern OF_A_TIMETABLE = Pattern.compile(
+            "(?i)\\P{L}*+(?:(?:\\p{L}++ )?break|lunch|dinner|breakfast|coffee|registration|welcome|keynote|\\p{L}*pause)\\P{L}*+");
 
     /** A cell, and into how many rows to come it reaches. */
     private record Cell(String text, int rows) {}
@@ -42,7 +42,7 @@ public final class TableGrid {
         String words = MarkdownInline.plain(cell).strip();
         return (divided || NO_LONGER.matcher(words).lookingAt())
                 && RowGroups.mayName(words)
-                && !OF_A_TIMETABLE.matcher(words).find()
+                && !OF_A_TIMETABLE.matcher(words).matches()
                 && !Assertion.closed(words)
                 && !Assertion.states(words);
     }
@@ -71,7 +71,7 @@ public final class TableGrid {
     List<String> endRowOrName() {
         boolean one = added == 1 && width() > 2 && row.stream().distinct().count() == 1;
         boolean belowTheHead = ended > 0;
-        divided |= one && ended == 1;
+        divided |= one && ended == 1 && namesRows(row.getFirst().text(), true);
         List<String> cells = endRow();
         return one && belowTheHead && !cells.isEmpty() && namesRows(cells.getFirst(), divided)
                 ? List.of("**" + MarkdownInline.plain(cells.getFirst()).strip() + "**")

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A question on "the last board meeting". Minutes of one series say alike things, each of its own day, so only those of the latest answer it. In English.
@@ -44,6 +46,7 @@ public record LastMeeting(Set<String> series, String question) {
     private static final Literals MAY_BE_MINUTES = Literals.of("meeting", "minutes", "sync", "stand", "retro");
     private static final Pattern OF_MINUTES =
             Pattern.compile("(?i)(?<!\\p{L})(?:meetings?|minutes|sync|" + KINDS + ")(?!\\p{L})");
+    private static final Pattern NOT_HELD = Pattern.compile("(?i)\\b(?:cancell?ed|postponed)\\b");
     private static final Pattern JOINT = Pattern.compile("[/_.-]");
 
     /**
@@ -62,8 +65,10 @@ public record LastMeeting(Set<String> series, String question) {
                     .filter(part -> SaidAt.of(part).isPresent())
                     .findFirst()
                     .orElse("");
-            String place = title + " " + dated + " " + JOINT.matcher(uri).replaceAll(" ");
-            if (!OF_MINUTES.matcher(place).find()) return Optional.empty();
+            String place = title + " " + dated + " "
+                    + JOINT.matcher(withItsFolder(uri)).replaceAll(" ");
+            if (!OF_MINUTES.matcher(place).find()
+                    || NOT_HELD.matcher(title + " " + dated).find()) return Optional.empty();
             Set<String> names = new TreeSet<>(Terms.english(place));
             names.add(ANY);
             return SaidAt.of(uri)
@@ -71,6 +76,14 @@ public record LastMeeting(Set<String> series, String question) {
                     .map(SaidAt::day)
                     .or(() -> NoteMonth.of(title, uri).map(YearMonth::toString))
                     .map(day -> new Minutes(day, names));
+        }
+
+        /** Folders further up name whatever else lies in them. A folder for a year is passed over, and Syncthing's is none of meetings. */
+        private static String withItsFolder(String uri) {
+            return Stream.of(uri.split("/")).toList().reversed().stream()
+                    .filter(name -> !name.matches("(?i)\\d++|sync"))
+                    .limit(2)
+                    .collect(Collectors.joining(" "));
         }
     }
 

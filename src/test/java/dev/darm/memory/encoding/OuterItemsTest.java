@@ -29,15 +29,15 @@ class OuterItemsTest {
         assertThat(ReadClaims.texts("a.md", """
                         - **Lava Field:** The plain is full of moss.  Parking costs 5 euros. The lava
                           field closes at dusk. Dogs are not allowed.
-                        - Note: The road is narrow. Buses take another one.
+                        - Common Myth: The road is narrow. Buses take it daily.
                         """))
                 .containsExactly(
                         "Lava Field: The plain is full of moss.",
                         "Lava Field: Parking costs 5 euros.",
                         "The lava field closes at dusk.",
                         "Lava Field: Dogs are not allowed.",
-                        "Note: The road is narrow.",
-                        "Buses take another one.");
+                        "Common Myth: The road is narrow.",
+                        "Buses take it daily.");
     }
 
     @Test

@@ -124,6 +124,7 @@ class StrayMarksTest {
             Wren||4 GB||64 GB~colspan=3|Only in Norway      ¦ ''
             colspan=3|All of them are sold in Norway.       ¦ ''
             colspan=3|Lunch break                           ¦ ''
+            colspan=3|Lights~Wren||4||64~colspan=3|Coffee mills ¦ 'Coffee mills: '
             no||no||no                                      ¦ ''
             """)
     void aCellOverAllColumnsNamesTheRowsBelowItWhereItIsNoRemark(String rows, String name) {
