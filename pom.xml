@@ -61,6 +61,7 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <mime4j.version>0.8.15</mime4j.version>
+    <jgit.version>7.8.0.202609011348-r</jgit.version>
     <vinnie.version>2.0.2</vinnie.version>
     <rtfparserkit.version>1.16.0</rtfparserkit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -174,6 +175,11 @@
     <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>${jsoup.version}</version></dependency>
     <dependency><groupId>org.apache.pdfbox</groupId><artifactId>pdfbox</artifactId><version>${pdfbox.version}</version></dependency>
     <dependency><groupId>org.apache.james</groupId><artifactId>apache-mime4j-dom</artifactId><version>${mime4j.version}</version></dependency>
+    <!-- for the syntax of .gitignore alone -->
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId><version>${jgit.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.github.mangstadt</groupId><artifactId>vinnie</artifactId><version>${vinnie.version}</version></dependency>
     <dependency><groupId>com.github.joniles</groupId><artifactId>rtfparserkit</artifactId><version>${rtfparserkit.version}</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The files that a folder once had, that were fed, and that are no longer there.
+ * The files that a folder once had, that were fed, and that are no longer there, or excluded now.
  *
  * @param doubtful those of them that may only be out of reach: a disk that is not mounted looks like an empty folder, and leaves links to nothing
  */
@@ -30,12 +30,14 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
             if (!record.has(path, stamp)) arrived.add(stamp);
         });
         List<Path> gone = new ArrayList<>();
+        List<Path> excluded = new ArrayList<>();
         Set<Path> doubtful = new HashSet<>();
         Map<Path, List<Path>> lostByFolder = new HashMap<>();
         int lost = 0;
         for (Map.Entry<Path, Fed> file : known.entrySet()) {
             Path path = file.getKey();
-            if (there.files().containsKey(path) || !Files.notExists(path)) continue;
+            if (there.excludes(path)) excluded.add(path);
+            if (there.excludes(path) || there.files().containsKey(path) || !Files.notExists(path)) continue;
             gone.add(path);
             // those that were moved are not missed
             if (arrived.contains(file.getValue().stamp())) continue;
@@ -51,6 +53,7 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
                 doubtful.addAll(paths);
         });
         if (lost >= MANY && lost * 2 > known.size() || there.files().isEmpty() && lost > 1) doubtful.addAll(gone);
+        gone.addAll(excluded);
         return new GoneFiles(gone, doubtful);
     }
 

@@ -33,6 +33,8 @@ import picocli.CommandLine.Spec;
                     + " {\"subject\":…,\"relation\":…,\"object\":…,\"source\":…,\"time\":…}, or the memory file of the MCP"
                     + " memory server). Folders are walked; hidden files and folders, node_modules, and files that hold no"
                     + " text are left out, the latter with a reason.",
+            "A file .darmignore in a folder names more to leave out, as a .gitignore does. So are temporary files, recycle"
+                    + " bins, and the copies that Syncthing, Dropbox and the like make of a conflict. What these said is withdrawn.",
             "Fed again, a folder also withdraws what files said that are gone from it, when they were fed from this machine."
                     + " When most of its files are gone it may only be out of reach, and nothing is withdrawn.",
             "Ends with 65 when a file that you named was left out, or read in part only.",

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,44 @@ class FolderWatchTest {
                 {"entries": [{"standing": "HELD", "sources": [{"uri": "%s"}]}]}""".formatted(file));
 
         assertThat(settle()).containsExactly("a.md=");
+    }
+
+    @Test
+    void whatIsIgnoredIsWithdrawnAndComesBackWithoutItsRule() throws IOException {
+        Files.createDirectories(notes.resolve("old/kept"));
+        List<String> old = IntStream.range(10, 30)
+                .mapToObj(number -> "old/" + number + ".md")
+                .toList();
+        for (String name : old) write(name, "one");
+        write("a.log", "two");
+        write("old/kept/b.log", "three");
+        assertThat(settle()).hasSize(22);
+
+        write(".darmignore", "# a remark\n/old/*.md\n*.log\n");
+        write("old/kept/.darmignore", "!b.log\n");
+        assertThat(settle()).hasSize(21).contains("a.log=", "old/10.md=");
+        assertThat(settle()).isEmpty();
+
+        write(".darmignore", "old/\n");
+        assertThat(settle()).containsExactly("old/kept/b.log=", "a.log=two");
+    }
+
+    @Test
+    void otherStatesOfANoteAreNotFedAndACopyOfAConflictIsToldOf() throws IOException {
+        Files.createDirectories(notes.resolve("#recycle"));
+        for (String name : List.of(
+                "ferry.md",
+                "#ferry.md#",
+                "~syncthing~ferry.md.tmp",
+                "ferry.md.orig",
+                "#recycle/ferry.md",
+                "ferry.sync-conflict-20261230-101500-ABCDEF1.md",
+                "ferry (Ivo's conflicted copy 2026-12-28).md",
+                "#1 conflict in the club.md")) write(name, "pier 7");
+
+        assertThat(settle()).containsExactly("#1 conflict in the club.md=pier 7", "ferry.md=pier 7");
+        assertThat(told.toString().lines().filter(line -> line.contains("is the copy of a conflict")))
+                .hasSize(2);
     }
 
     @Test

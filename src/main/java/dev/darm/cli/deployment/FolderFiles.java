@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,14 +18,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files below a folder that are meant for reading: without hidden files and folders, without the backups of editors, and without folders that programs
- * fill by themselves.
+ * The files below a folder that are meant for reading: without hidden files and folders, without the backups of editors, without folders that programs
+ * fill by themselves, and without the {@link Exclusions}.
  *
  * @param files by path, in order
  * @param folders all that were walked, the outermost included
  * @param passedOver files and folders that the user may have meant and that were left out, each with the reason
+ * @param excluded files and folders that count as deleted where they were fed before
  */
-public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, String> passedOver) {
+public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, String> passedOver, Set<Path> excluded) {
 
     private static final Set<String> FILLED_BY_PROGRAMS = Set.of("node_modules", "__pycache__", "__MACOSX");
 
@@ -42,6 +44,8 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
     private static final Pattern OF_MAIL_SERVERS =
             Pattern.compile("tmp|dovecot[.-].*|courier.*|subscriptions|maildir(?:folder|size)");
 
+    private static final String CONFLICT =
+            "it is the copy of a conflict between two machines; merge it into its note, or rename it";
     private static final String HIDDEN = "it is hidden; to feed it, name it";
 
     /** The length of a file and when it was last written, in milliseconds since 1970: whoever edits it changes one of them. */
@@ -52,17 +56,26 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
         }
     }
 
+    /** Whether {@code path} is one of the {@link #excluded}, or lies in one. */
+    public boolean excludes(Path path) {
+        for (Path at = path; at != null; at = at.getParent()) if (excluded.contains(at)) return true;
+        return false;
+    }
+
     public static FolderFiles below(Path folder) {
         Path root = folder.toAbsolutePath().normalize();
         Map<Path, Stamp> files = new TreeMap<>();
         Set<Path> folders = new TreeSet<>();
         Map<Path, String> passedOver = new TreeMap<>();
+        Set<Path> excluded = new HashSet<>();
+        Exclusions exclusions = new Exclusions();
         try {
             // the folder may be a link; links within it are not followed to other folders
             Path real = root.toRealPath();
             Files.walkFileTree(real, new SimpleFileVisitor<>() {
                 @Override
-                public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
+                public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) throws IOException {
+                    if (!at.equals(real) && isExcluded(at, true)) return FileVisitResult.SKIP_SUBTREE;
                     if (!at.equals(real) && leftOut(at)) {
                         if (isDiscardedMail(at))
                             passedOver.put(named(at), "it holds spam, drafts or deleted mails; to feed it, name it");
@@ -73,12 +86,14 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                         passedOver.put(named(at), "it holds the keys and data of DARM's nodes");
                         return FileVisitResult.SKIP_SUBTREE;
                     }
+                    exclusions.enter(at);
                     folders.add(named(at));
                     return FileVisitResult.CONTINUE;
                 }
 
                 @Override
                 public FileVisitResult visitFile(Path at, BasicFileAttributes attributes) throws IOException {
+                    if (isExcluded(at, false)) return FileVisitResult.CONTINUE;
                     if (isHidden(at) && isNote(at)) passedOver.put(named(at), HIDDEN);
                     if (leftOut(at)) return FileVisitResult.CONTINUE;
                     BasicFileAttributes file = attributes.isSymbolicLink() && Files.exists(at)
@@ -93,8 +108,18 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
                     // deleted while this looked
                     if (failure instanceof NoSuchFileException) return FileVisitResult.CONTINUE;
                     if (at.equals(real)) throw failure;
-                    if (!leftOut(at)) passedOver.put(named(at), Reason.of(failure));
+                    if (!isExcluded(at, Files.isDirectory(at)) && !leftOut(at))
+                        passedOver.put(named(at), Reason.of(failure));
                     return FileVisitResult.CONTINUE;
+                }
+
+                private boolean isExcluded(Path at, boolean isFolder) {
+                    if (!exclusions.has(at, isFolder)) {
+                        if (!Exclusions.isConflictCopy(at) || leftOut(at)) return false;
+                        passedOver.put(named(at), CONFLICT);
+                    }
+                    excluded.add(named(at));
+                    return true;
                 }
 
                 private Path named(Path at) {
@@ -104,7 +129,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
         } catch (IOException e) {
             throw new Failure(ExitCode.NO_INPUT, "cannot read folder " + folder + ": " + Reason.of(e));
         }
-        return new FolderFiles(files, folders, passedOver);
+        return new FolderFiles(files, folders, passedOver, excluded);
     }
 
     /** Whoever may read documents would have its token. */

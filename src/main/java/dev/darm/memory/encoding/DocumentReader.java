@@ -127,7 +127,7 @@ public final class DocumentReader {
                 : written.stream().map(HiddenCharacters::without).toList();
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, LATEX -> {
-                List<String> markdown = found.asMarkdown(lines);
+                List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
                 yield prose(uri, MarkdownPassages.of(uri, markdown), markdown, time);
             }
             case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), lines, time);

@@ -157,4 +157,15 @@ class StrayMarksTest {
                         "4 [Money] The cash is kept by Mira.",
                         "6 [Money] All rooms are booked (a week ahead) via Booker.");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "||||||| 3f6c2a1\nThe rent is 50 euros.\n"})
+    void bothSidesOfAMergeThatNobodyResolvedAreRead(String base) {
+        String text =
+                "# Garage\n\n<<<<<<< HEAD\nThe rent is 80 euros.\n%s=======\nThe rent is 65 euros.\n>>>>>>> origin/main\n";
+
+        assertThat(ReadClaims.placed("a.md", text.formatted(base)))
+                .map(claim -> claim.substring(claim.indexOf('[')))
+                .containsExactly("[Garage] The rent is 80 euros.", "[Garage] The rent is 65 euros.");
+    }
 }

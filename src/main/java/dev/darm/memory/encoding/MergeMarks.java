@@ -1,0 +1,42 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The lines that Git leaves around the two sides of a merge that nobody has resolved. Both sides are read, each by itself: to Markdown the first would be a heading. */
+final class MergeMarks {
+
+    private static final String OURS = "<<<<<<< ";
+    private static final String BASE = "||||||| ";
+    private static final String BETWEEN = "=======";
+    private static final String THEIRS = ">>>>>>> ";
+
+    private MergeMarks() {}
+
+    /** {@code lines} with blank ones for the marks, and for what both sides have changed. Code stays as it is. */
+    static List<String> without(List<String> lines) {
+        if (lines.stream().noneMatch(line -> line.startsWith(OURS))) return lines;
+        List<String> plain = new ArrayList<>(lines);
+        String fence = "";
+        int begun = -1;
+        int base = -1;
+        int between = -1;
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (begun < 0) fence = BlockMarks.fenceBehind(line, fence);
+            if (!fence.isEmpty()) continue;
+            if (line.startsWith(OURS)) {
+                begun = at;
+                base = between = -1;
+            } else if (between < 0 && line.startsWith(BASE)) base = at;
+            else if (between < 0 && line.equals(BETWEEN)) between = at;
+            else if (begun >= 0 && between >= 0 && line.startsWith(THEIRS)) {
+                for (int mark = base < 0 ? between : base; mark <= between; mark++) plain.set(mark, "");
+                plain.set(begun, "");
+                plain.set(at, "");
+                begun = -1;
+            }
+        }
+        return plain;
+    }
+}
