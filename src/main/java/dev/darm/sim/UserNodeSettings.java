@@ -194,7 +194,10 @@ final class UserNodeSettings {
     }
 
     private static String journal(Config settings) {
-        return settings.hasPath(JOURNAL) ? settings.getString(JOURNAL) : "";
+        // an object there is no fault to Akka as long as each actor names its own
+        return settings.hasPath(JOURNAL) && settings.getValue(JOURNAL).valueType() == ConfigValueType.STRING
+                ? settings.getString(JOURNAL)
+                : "";
     }
 
     private static boolean hasServer(Config users) {

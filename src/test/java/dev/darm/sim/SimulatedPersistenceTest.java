@@ -139,6 +139,13 @@ class SimulatedPersistenceTest {
         sharedAndOfOneWriter(SimulatedCluster.named("ledgers").sharedJournal());
     }
 
+    @Test
+    void anObjectInThePlaceOfTheJournalsNameIsNoFault() {
+        sharedAndOfOneWriter(SimulatedCluster.named("ledgers")
+                .config("akka.persistence.journal.plugin { class = none }")
+                .sharedJournal());
+    }
+
     /** Reads old lines in capitals. */
     public static final class Shouting implements ReadEventAdapter {
         @Override

@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RecursiveTask;
 import java.util.concurrent.ScheduledExecutorService;
@@ -101,6 +102,12 @@ final class ThreadTraps {
             int sum = pool.invoke(new Sum(0, 40, order))
                     + pool.submit(new Sum(40, 60, order)).get();
             return sum + " of " + order + " " + pool.getParallelism();
+        });
+        all.put("task on Scala's pool", system -> {
+            ForkJoinPool global = (ForkJoinPool) scala.concurrent.ExecutionContext.global();
+            ForkJoinTask<Long> forked = ForkJoinTask.adapt(() -> System.nanoTime());
+            global.execute(forked);
+            return forked.join() + " " + global.submit(() -> System.nanoTime()).get();
         });
         all.put("Timer", system -> {
             List<String> times = Collections.synchronizedList(new ArrayList<>());

@@ -163,6 +163,7 @@ final class Traps {
         trap("ThreadLocalRandom", s -> ThreadLocalRandom.current().nextInt(1_000_000));
         trap("new Random", s -> new Random().nextInt(1_000_000));
         trap("static new Random", s -> Lottery.RANDOM.nextInt(1_000_000));
+        trap("draws of a static initialiser", s -> Drawn.NUMBERS + " " + UUID.randomUUID());
         trap("static int", s -> new Numbered().number + new Numbered().number);
         trap("static long", s -> Numbered.total += 35);
         trap("System.identityHashCode", s -> System.identityHashCode(WORDS));
@@ -268,6 +269,7 @@ final class Traps {
             while (System.nanoTime() < end) Thread.onSpinWait();
             return System.nanoTime();
         });
+        trap("Thread.threadId", s -> Thread.currentThread().threadId() + " " + new Thread(() -> {}).threadId());
         trap("ProcessHandle.pid", s -> ProcessHandle.current().pid());
         trap("RuntimeMXBean.getName", s -> ManagementFactory.getRuntimeMXBean().getName());
         trap(
@@ -348,5 +350,14 @@ final class Traps {
         }
         run(5).forEach((name, text) -> System.out.println("trap " + name + " = " + text.replace('\n', ' ')));
         System.exit(0);
+    }
+
+    /** Draws through another class, as a library of ids does. */
+    private static final class Drawn {
+        static final String NUMBERS = draw();
+    }
+
+    private static String draw() {
+        return ThreadLocalRandom.current().nextInt() + " " + new SecureRandom().nextInt() + " " + UUID.randomUUID();
     }
 }

@@ -41,7 +41,7 @@ public final class Chances {
         public static void shuffle(List<?> list) {
             Surroundings here = WorldThread.here();
             if (here == null) Collections.shuffle(list);
-            else Collections.shuffle(list, new Random(here.nextSeed()));
+            else Collections.shuffle(list, new Random(Kept.seed(here)));
         }
     }
 
@@ -50,14 +50,14 @@ public final class Chances {
 
         public static RandomGenerator getDefault() {
             Surroundings here = WorldThread.here();
-            return here == null ? RandomGenerator.getDefault() : new SplittableRandom(here.nextSeed());
+            return here == null ? RandomGenerator.getDefault() : new SplittableRandom(Kept.seed(here));
         }
 
         public static RandomGenerator of(String name) {
             Surroundings here = WorldThread.here();
             return here == null
                     ? RandomGenerator.of(name)
-                    : RandomGeneratorFactory.of(name).create(here.nextSeed());
+                    : RandomGeneratorFactory.of(name).create(Kept.seed(here));
         }
     }
 

@@ -1,5 +1,14 @@
 package dev.darm.sim.weave;
 
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.TypeKind;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountedCompleter;
@@ -44,6 +53,36 @@ public final class Forks {
         if (WorldThread.here() == null) return ForkJoinTask.invokeAll(tasks);
         for (T task : tasks) task.invoke();
         return tasks;
+    }
+
+    /** Adds methods to a class that extends {@code ForkJoinPool}, by which in a world its tasks go to the common pool. Scala's parallel collections use them. */
+    static void handOver(ClassBuilder type) {
+        ClassDesc pool = ClassDesc.of(ForkJoinPool.class.getName());
+        for (Method method : WorldForkPool.class.getDeclaredMethods()) {
+            if (method.isSynthetic() || !Modifier.isPublic(method.getModifiers()) || !takesTasks(method)) continue;
+            MethodTypeDesc call = MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                    .describeConstable()
+                    .orElseThrow();
+            type.withMethodBody(method.getName(), call, ClassFile.ACC_PUBLIC, code -> {
+                TypeKind result = TypeKind.from(call.returnType());
+                code.invokestatic(Hooks.SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean))
+                        .ifThen(inWorld -> inWorld.invokestatic(
+                                        ClassDesc.of(CommonPool.class.getName()), "commonPool", MethodTypeDesc.of(pool))
+                                .aload(1)
+                                .invokevirtual(pool, method.getName(), call)
+                                .return_(result))
+                        .aload(0)
+                        .aload(1)
+                        .invokespecial(pool, method.getName(), call)
+                        .return_(result);
+            });
+        }
+    }
+
+    /** But for {@code execute} of a {@link Runnable}, which is a step of the machine. */
+    private static boolean takesTasks(Method method) {
+        return method.getParameterCount() == 1
+                && !(method.getName().equals("execute") && method.getParameterTypes()[0] == Runnable.class);
     }
 
     /** In place of {@code RecursiveAction}, whose subclasses call the static methods as their own. */

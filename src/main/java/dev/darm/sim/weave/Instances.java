@@ -170,6 +170,14 @@ public final class Instances {
         return millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
+    public static long threadId(Thread thread) {
+        return WorldThread.here() == null ? thread.threadId() : ThreadValues.id(thread);
+    }
+
+    public static long getId(Thread thread) {
+        return threadId(thread);
+    }
+
     public static boolean isAlive(Thread thread) {
         return Started.isKnown(thread) ? !Started.hasEnded(thread) : thread.isAlive();
     }
@@ -196,7 +204,7 @@ public final class Instances {
 
     public static <T extends RandomGenerator> T create(RandomGeneratorFactory<T> factory) {
         Surroundings here = WorldThread.here();
-        return here == null ? factory.create() : factory.create(here.nextSeed());
+        return here == null ? factory.create() : factory.create(Kept.seed(here));
     }
 
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {

@@ -183,7 +183,7 @@ public final class Seam {
 
         public static double random() {
             Surroundings here = WorldThread.here();
-            return here == null ? Math.random() : new SplittableRandom(here.nextSeed()).nextDouble();
+            return here == null ? Math.random() : new SplittableRandom(Kept.seed(here)).nextDouble();
         }
     }
 
@@ -286,7 +286,7 @@ public final class Seam {
         public static UUID randomUUID() {
             Surroundings here = WorldThread.here();
             if (here == null) return UUID.randomUUID();
-            return uuid(new SplittableRandom(here.nextSeed()));
+            return uuid(new SplittableRandom(Kept.seed(here)));
         }
     }
 
@@ -332,7 +332,7 @@ public final class Seam {
     /** A seed for {@code new Random()} and {@code new SplittableRandom()}. */
     public static long seed() {
         Surroundings here = WorldThread.here();
-        return here == null ? System.nanoTime() * 0x9E3779B97F4A7C15L : here.nextSeed();
+        return here == null ? System.nanoTime() * 0x9E3779B97F4A7C15L : Kept.seed(here);
     }
 
     /** Whether the calling thread belongs to a world. */
@@ -412,7 +412,7 @@ public final class Seam {
             protected void engineNextBytes(byte[] bytes) {
                 Surroundings here = WorldThread.here();
                 if (here == null) real.nextBytes(bytes);
-                else new SplittableRandom(here.nextSeed()).nextBytes(bytes);
+                else new SplittableRandom(Kept.seed(here)).nextBytes(bytes);
             }
 
             @Override

@@ -2,6 +2,7 @@ package dev.darm.sim.weave;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 
 /** Threads that a program starts in a world: what they do is a step of the machine, which goes on where it waits. */
@@ -40,8 +41,15 @@ final class Started {
 
     /** Whether a class is being initialised once for the JVM; one that each process initialises for itself is not, whoever uses it first. */
     static boolean inInitialiser() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getMethodName)
-                .takeWhile(method -> !method.equals(FirstUses.METHOD))
-                .anyMatch("<clinit>"::equals));
+        return initialised().isPresent();
+    }
+
+    /** The name of the innermost such class. */
+    static Optional<String> initialised() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.takeWhile(frame -> !frame.getMethodName().equals(FirstUses.METHOD))
+                        .filter(frame -> frame.getMethodName().equals(ProcessBound.INITIALISER))
+                        .map(StackWalker.StackFrame::getClassName)
+                        .findFirst());
     }
 }

@@ -8,9 +8,12 @@ import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +51,34 @@ public final class ThreadValues {
         }
     }
 
+    /** Simulated threads are numbered as they are made, in each run from the same number on. */
+    private static final AtomicLong NUMBERS = Counters.made(new AtomicLong(1));
+
+    /** Those of threads that a program has made. */
+    private static final Map<Thread, Long> OF_THREADS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private long number;
     private @Nullable Object own;
     private @Nullable Object inherited;
 
+    public ThreadValues() {
+        this(NUMBERS.getAndIncrement());
+    }
+
+    private ThreadValues(long number) {
+        this.number = number;
+    }
+
+    /** The id of {@code thread} in a world: that of a carrier would tell how many threads the JVM has made. */
+    static long id(Thread thread) {
+        return thread instanceof WorldThread carrier
+                ? carrier.number()
+                : OF_THREADS.computeIfAbsent(thread, _ -> NUMBERS.getAndIncrement());
+    }
+
     /** Those of a thread that was made and is not started: what it has inherited from its maker. */
     static ThreadValues of(Thread thread) {
-        ThreadValues values = new ThreadValues();
+        ThreadValues values = new ThreadValues(id(thread));
         values.inherited = Fields.INHERITED.get(thread);
         return values;
     }
@@ -70,6 +95,7 @@ public final class ThreadValues {
 
     private void exchange() {
         Thread carrier = Thread.currentThread();
+        if (carrier instanceof WorldThread ours) number = ours.carry(number);
         own = Fields.OWN.getAndSet(carrier, own);
         inherited = Fields.INHERITED.getAndSet(carrier, inherited);
     }

@@ -177,6 +177,7 @@ final class Weaver implements ClassFileTransformer {
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
             // DARM's own loops are known to end, and some of them are all that its speed rests on
             if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
+            if (Initialisers.any(name, pool, foreign)) woven = Initialisers.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
             // the JVM would swallow it and load the class as it is: a leak that nobody sees
@@ -199,7 +200,10 @@ final class Weaver implements ClassFileTransformer {
         ClassModel model = CLASS_FILE.parse(bytes);
         if (name.equals(GLOBAL_CONTEXT))
             return CLASS_FILE.transformClass(
-                    model, ClassTransform.ACCEPT_ALL.andThen(ClassTransform.endHandler(Weaver::addExecute)));
+                    model,
+                    ClassTransform.ACCEPT_ALL
+                            .andThen(ClassTransform.endHandler(Weaver::addExecute))
+                            .andThen(ClassTransform.endHandler(Forks::handOver)));
         String parent = model.superclass().map(ClassEntry::asInternalName).orElse("");
         boolean secure = parent.equals("java/security/SecureRandom");
         boolean extendsRandom = parent.equals("java/util/Random");

@@ -36,6 +36,6 @@ public final class WorldRandom extends Random {
 
     private static long draw() {
         Surroundings here = WorldThread.here();
-        return here == null ? ThreadLocalRandom.current().nextLong() : here.nextSeed();
+        return here == null ? ThreadLocalRandom.current().nextLong() : Kept.seed(here);
     }
 }

@@ -1,6 +1,7 @@
 package dev.darm.sim.weave;
 
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Supplier;
@@ -32,6 +33,12 @@ public class WorldThread extends Thread {
 
     /** How many calls of {@link #uncounted} it is in. */
     private int uncounted;
+
+    /** Whether a static initialiser has begun on it since it was last seen to be in none. */
+    private boolean mayInitialise;
+
+    /** That of the simulated thread which it carries. */
+    private long number;
 
     public WorldThread(Surroundings surroundings, Runnable work, String name) {
         super(null, work, name, 2L << 20);
@@ -79,6 +86,30 @@ public class WorldThread extends Thread {
     /** Called before a loop of the application or its tests goes round again. */
     public static void turning() {
         if (anyGivenUp && Thread.currentThread() instanceof WorldThread thread) thread.endIfGivenUp();
+    }
+
+    /** Called where a static initialiser begins. */
+    public static void initialising() {
+        if (Thread.currentThread() instanceof WorldThread thread) thread.mayInitialise = true;
+    }
+
+    /** The name of the class that the calling thread {@linkplain Started#initialised initialises}, of those that {@link Initialisers} know. */
+    static Optional<String> initialised() {
+        if (!(Thread.currentThread() instanceof WorldThread thread) || !thread.mayInitialise) return Optional.empty();
+        Optional<String> type = Started.initialised();
+        thread.mayInitialise = type.isPresent();
+        return type;
+    }
+
+    final long number() {
+        return number;
+    }
+
+    /** Returns that of the simulated thread which it carried before. */
+    final long carry(long thread) {
+        long before = number;
+        number = thread;
+        return before;
     }
 
     /** The result of {@code work}; the efforts that it declares take no virtual time. */
