@@ -178,9 +178,9 @@ class SourceExcerptTest {
     @Test
     void anItemThatLeadsOthersInComesWithThem() {
         String text =
-                "- The cistern is fed by the old pump with all its pipes laid under the lawn for easy draining in winter:\n  - 1 pipe of copper\n";
+                "- The cistern is fed by the old pump with all its pipes laid under the lawn for easy draining in winter:\n  - One of the pipes is made of copper.\n";
 
         assertThat(around("What feeds the cistern?", "winter: …", text).orElseThrow())
-                .endsWith("1 pipe of copper");
+                .endsWith("made of copper.");
     }
 }

@@ -117,6 +117,8 @@ class LostLinesTest {
                 "The cistern is fed by the old pump with all its pipes laid under the lawn for easy draining in winter:";
 
         assertThat(read("- " + item + "\n  - 1 pipe of copper\n  - 1 pipe of steel"))
+                .containsExactly("[] " + item + " 1 pipe of copper; 1 pipe of steel");
+        assertThat(read("- " + item + "\n  - One of the pipes is made of copper."))
                 .contains("[] " + item + " …");
     }
 
