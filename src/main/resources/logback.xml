@@ -16,6 +16,8 @@
   <logger name="io.modelcontextprotocol" level="ERROR"/>
   <!-- it looks for a graphics card that it is not going to use -->
   <logger name="ai.djl" level="ERROR"/>
+  <!-- a line of a .darmignore that is no pattern is told of without a stack trace -->
+  <logger name="org.eclipse.jgit" level="OFF"/>
   <root level="${DARM_LOG_LEVEL:-INFO}">
     <appender-ref ref="CONSOLE"/>
   </root>

@@ -19,6 +19,7 @@ class VoidDocumentsTest {
             strings = {
                 "# ADR-3: Storage~~**Status:** Superseded by ADR-9",
                 "# 3. Storage~~Date: 2024-01-08~~## Status~~Accepted~~Superceded by [9. Tables](9.md)",
+                "# ADR-3~~## Status~~<!-- proposed or~accepted -->~Rejected, none of it worked",
                 "---~status: rejected~---~# ADR-3: Storage"
             })
     void aDecisionThatDoesNotHoldIsShownAndIsNoAnswerUntilAnotherSaysHowThingsAre(String top) throws IOException {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.FolderFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -142,6 +144,26 @@ class FolderWatchTest {
 
         write(".darmignore", "old/\n");
         assertThat(settle()).containsExactly("old/kept/b.log=", "a.log=two");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void rulesHoldAsWindowsWritesThemAndFromAFolderAbove(String encoding) throws IOException {
+        Files.createDirectory(notes.resolve("inner"));
+        Path kept = write("inner/a.md", "one");
+        write("inner/secret.md", "two");
+        Files.writeString(notes.resolve(".darmignore"), "\uFEFFinner/secret.md\r\n", Charset.forName(encoding));
+
+        assertThat(FolderFiles.below(notes.resolve("inner")).files()).containsOnlyKeys(kept);
+    }
+
+    @Test
+    void nothingIsFedWhileARuleCannotBeUnderstood() throws IOException {
+        write("a.md", "one");
+        write(".darmignore", "[a\n");
+
+        assertThat(settle()).isEmpty();
+        assertThat(told.toString()).contains(".darmignore has \"[a\"; expected a pattern");
     }
 
     @Test

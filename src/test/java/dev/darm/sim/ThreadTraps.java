@@ -107,7 +107,9 @@ final class ThreadTraps {
             ForkJoinPool global = (ForkJoinPool) scala.concurrent.ExecutionContext.global();
             ForkJoinTask<Long> forked = ForkJoinTask.adapt(() -> System.nanoTime());
             global.execute(forked);
-            return forked.join() + " " + global.submit(() -> System.nanoTime()).get();
+            return forked.join() + " "
+                    + global.schedule(() -> System.nanoTime(), 1, TimeUnit.SECONDS)
+                            .get();
         });
         all.put("Timer", system -> {
             List<String> times = Collections.synchronizedList(new ArrayList<>());

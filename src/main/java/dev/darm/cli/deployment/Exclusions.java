@@ -1,13 +1,18 @@
 package dev.darm.cli.deployment;
 
+import dev.darm.node.files.Reason;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.eclipse.jgit.ignore.FastIgnoreRule;
 import org.eclipse.jgit.ignore.IgnoreNode;
 
 /**
@@ -24,7 +29,7 @@ final class Exclusions {
 
     /** Of Emacs, Syncthing and Word; and what editors, browsers and merges add to a name that has its ending. */
     private static final Pattern TEMPORARY = Pattern.compile(
-            "#.++(?<=#)|~(?:syncthing~|\\$).++|.+\\.\\p{Alpha}\\w{1,7}\\.(?:tmp|orig|rej|save|swp|crswap|crdownload|part|partial)");
+            "#.++(?<=#)|~syncthing~.++|~\\$.+\\.(?:doc|xls|ppt)[xm]?|.+\\.\\p{Alpha}\\w{1,7}\\.(?:tmp|orig|rej|save|swp|crswap|crdownload|part|partial)");
 
     /** As Syncthing, Dropbox, Nextcloud and Obsidian Sync, ownCloud, and Seafile name one. */
     private static final Pattern CONFLICT = Pattern.compile(
@@ -36,14 +41,27 @@ final class Exclusions {
     /** Reads the rules of {@code folder}, if it has any; they hold for all below it. */
     void enter(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
-        if (!Files.isRegularFile(file)) return;
-        IgnoreNode read = new IgnoreNode();
-        try (InputStream in = Files.newInputStream(file)) {
-            read.parse(file.toString(), in);
-        } catch (IOException e) {
-            throw new IOException(file + " cannot be read, and says what to leave out", e);
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) return;
+        List<FastIgnoreRule> read = new ArrayList<>();
+        for (String line : text(file).lines().toList()) {
+            if (line.isBlank() || line.startsWith("#")) continue;
+            FastIgnoreRule rule = new FastIgnoreRule(line);
+            if (rule.isEmpty())
+                throw new IOException(file + " has \"" + line + "\"; expected a pattern as in a .gitignore");
+            read.add(rule);
         }
-        rules.put(folder, read);
+        rules.put(folder, new IgnoreNode(read));
+    }
+
+    /** Programs of Windows put a mark before it, and some write UTF-16. */
+    private static String text(Path file) throws IOException {
+        try {
+            byte[] bytes = Files.readAllBytes(file);
+            boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
+            return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+        } catch (IOException e) {
+            throw new IOException(file + " says what to leave out, and cannot be read: " + Reason.of(e), e);
+        }
     }
 
     /** Whether {@code at} is left out without a word. The rules of the nearest folder that say anything of it count. */

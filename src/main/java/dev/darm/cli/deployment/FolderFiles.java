@@ -72,6 +72,7 @@ public record FolderFiles(Map<Path, Stamp> files, Set<Path> folders, Map<Path, S
         try {
             // the folder may be a link; links within it are not followed to other folders
             Path real = root.toRealPath();
+            for (Path above = real.getParent(); above != null; above = above.getParent()) exclusions.enter(above);
             Files.walkFileTree(real, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) throws IOException {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,15 +21,18 @@ public final class DocumentStatus {
     private static final int TOP = 40;
 
     private static final int LONGEST_LINE = 300;
+    private static final int LONGEST_SECTION = 10;
+
+    private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?(?:-->|\\z)");
 
     private static final Pattern STATUS = Pattern.compile("(?i)(?:#{2,6} |:)?status(?:: *+[\"']?(?<value>.*))?");
 
     /** The second spelling is that of adr-tools. */
     private static final Pattern ENDED = Pattern.compile(
-            "(?i)[^\\p{L}\\d]{0,4}(?<word>super[sc]eded|obsolete|deprecated|rejected|withdrawn)(?:[\"'.]?\\s*+$| (?:by|on|in favou?r|as of|since)\\b| [-\u2013\u2014(\\d]|,)(?!.*\\b(?:part|accepted|n/a|none|xxx))");
+            "(?i)[^\\p{L}\\d]{0,4}(?<word>super[sc]eded|obsolete|deprecated|rejected|withdrawn)(?:[\"'.]?\\s*+$| (?:by|on|in favou?r|as of|since)\\b| [-\u2013\u2014(\\d]|,)(?!(?<=by):? *+(?:n/a|none)\\b|.*\\b(?:part|accepted|xxx))");
 
     /** As adr-tools add it below the status that there was. */
-    private static final Pattern SUCCESSOR = Pattern.compile("(?i)super[sc]eded by (?:\\[|ADR).{0,20}\\d");
+    private static final Pattern SUCCESSOR = Pattern.compile("(?i)super[sc]eded by .*(?:\\d|]\\()");
 
     /** An application that was rejected took place all the same, and an obsolete printer still stands somewhere; only what a proposal says depends on what became of it. */
     private static final Pattern OF_A_PROPOSAL = Pattern.compile(
@@ -99,8 +103,12 @@ public final class DocumentStatus {
         if (status.matches()
                 && status.group("value") != null
                 && !status.group("value").isEmpty()) return List.of(status.group("value"));
-        List<String> section = lines.subList(at + 1, Math.min(lines.size(), at + 6)).stream()
-                .takeWhile(line -> BlockMarks.heading(line).isEmpty() && !line.contains("<!--"))
+        String below = lines.subList(at + 1, Math.min(lines.size(), at + LONGEST_SECTION)).stream()
+                .takeWhile(line -> BlockMarks.heading(line).isEmpty())
+                .collect(Collectors.joining("\n"));
+        List<String> section = COMMENT.matcher(below)
+                .replaceAll("")
+                .lines()
                 .map(DocumentStatus::words)
                 .filter(line -> !line.isEmpty() && BlockMarks.underline(line) == 0)
                 .toList();

@@ -31,9 +31,11 @@ final class MergeMarks {
             } else if (between < 0 && line.startsWith(BASE)) base = at;
             else if (between < 0 && line.equals(BETWEEN)) between = at;
             else if (begun >= 0 && between >= 0 && line.startsWith(THEIRS)) {
-                for (int mark = base < 0 ? between : base; mark <= between; mark++) plain.set(mark, "");
-                plain.set(begun, "");
-                plain.set(at, "");
+                // a blank line would end a table
+                String nothing = lines.get(begun + 1).startsWith("|") && begun + 1 != base ? "|" : "";
+                for (int mark = base < 0 ? between : base; mark <= between; mark++) plain.set(mark, nothing);
+                plain.set(begun, nothing);
+                plain.set(at, nothing);
                 begun = -1;
             }
         }

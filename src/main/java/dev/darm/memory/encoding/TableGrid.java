@@ -21,7 +21,7 @@ public final class TableGrid {
     private static final Pattern NO_LONGER =
             Pattern.compile("(?i)(?:discontinued|deprecated|retired|former|archived|obsolete|unsupported|planned)\\b");
     private static final Pattern OF_A_TIMETABLE = Pattern.compile(
-            "(?i)\\P{L}*+(?:(?:\\p{L}++ )?break|lunch|dinner|breakfast|coffee|registration|welcome|keynote|\\p{L}*pause)\\P{L}*+");
+            "(?i)\\P{L}*+(?:(?:\\p{L}++ )?break|lunch|dinner|breakfast|coffee|registration|welcome|keynote|\\p{L}*pause)(?: (?:and|&|with) .*|\\P{L}*+)");
 
     /** A cell, and into how many rows to come it reaches. */
     private record Cell(String text, int rows) {}

@@ -59,6 +59,8 @@ public final class Counters {
     public static synchronized void reset(long seed) {
         Counters.seed = seed;
         Statics.reset();
+        Kept.reset();
+        ThreadValues.reset();
         for (Counter known : COUNTERS) {
             switch (known.counter().get()) {
                 case AtomicLong counter -> counter.set(known.first().orElseThrow());

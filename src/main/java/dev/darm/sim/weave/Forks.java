@@ -2,6 +2,7 @@ package dev.darm.sim.weave;
 
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -66,22 +67,31 @@ public final class Forks {
             type.withMethodBody(method.getName(), call, ClassFile.ACC_PUBLIC, code -> {
                 TypeKind result = TypeKind.from(call.returnType());
                 code.invokestatic(Hooks.SEAM, "simulated", MethodTypeDesc.of(ConstantDescs.CD_boolean))
-                        .ifThen(inWorld -> inWorld.invokestatic(
-                                        ClassDesc.of(CommonPool.class.getName()), "commonPool", MethodTypeDesc.of(pool))
-                                .aload(1)
+                        .ifThen(inWorld -> withArguments(
+                                        call,
+                                        inWorld.invokestatic(
+                                                ClassDesc.of(CommonPool.class.getName()),
+                                                "commonPool",
+                                                MethodTypeDesc.of(pool)))
                                 .invokevirtual(pool, method.getName(), call)
-                                .return_(result))
-                        .aload(0)
-                        .aload(1)
+                                .return_(result));
+                withArguments(call, code.aload(0))
                         .invokespecial(pool, method.getName(), call)
                         .return_(result);
             });
         }
     }
 
+    private static CodeBuilder withArguments(MethodTypeDesc call, CodeBuilder code) {
+        for (int at = 0; at < call.parameterCount(); at++)
+            code.loadLocal(TypeKind.from(call.parameterType(at)), code.parameterSlot(at));
+        return code;
+    }
+
     /** But for {@code execute} of a {@link Runnable}, which is a step of the machine. */
     private static boolean takesTasks(Method method) {
-        return method.getParameterCount() == 1
+        return method.getParameterCount() > 0
+                && !method.getName().startsWith("await")
                 && !(method.getName().equals("execute") && method.getParameterTypes()[0] == Runnable.class);
     }
 

@@ -29,8 +29,17 @@ final class Initialisers {
     private Initialisers() {}
 
     /** @param foreign whether the class is of an application or its tests */
-    static boolean any(String name, ConstantPool pool, boolean foreign) {
-        return (foreign || !Origin.begins(name, KNOWN)) && pool.names(List.of(ProcessBound.INITIALISER));
+    static boolean any(ClassLoader loader, String name, ConstantPool pool, boolean foreign) {
+        return (foreign || !Origin.begins(name, KNOWN))
+                && pool.names(List.of(ProcessBound.INITIALISER))
+                && seesTheWorld(loader);
+    }
+
+    /** The classes of a loader that is kept apart, as that of a plug-in is, could not make the call. */
+    private static boolean seesTheWorld(ClassLoader loader) {
+        for (ClassLoader at = loader; at != null; at = at.getParent())
+            if (at == Initialisers.class.getClassLoader()) return true;
+        return false;
     }
 
     static byte[] weave(byte[] bytes) {

@@ -174,8 +174,10 @@ public final class Instances {
         return WorldThread.here() == null ? thread.threadId() : ThreadValues.id(thread);
     }
 
+    @SuppressWarnings("deprecation")
     public static long getId(Thread thread) {
-        return threadId(thread);
+        long own = thread.getId();
+        return own == thread.threadId() ? threadId(thread) : own;
     }
 
     public static boolean isAlive(Thread thread) {

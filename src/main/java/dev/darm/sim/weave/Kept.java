@@ -21,6 +21,11 @@ public final class Kept {
 
     private Kept() {}
 
+    /** For a new run, which may load a class of the same name anew. */
+    static void reset() {
+        DRAWN.clear();
+    }
+
     /** The next seed of the machine; for a class that is being initialised one of its own, or all later draws would differ from those of a run that finds it initialised. */
     static long seed(Surroundings here) {
         Optional<String> type = WorldThread.initialised();

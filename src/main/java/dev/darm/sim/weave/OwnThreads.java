@@ -16,9 +16,9 @@ final class OwnThreads {
 
     static final String THREAD = "java/lang/Thread";
 
-    private static final List<String> NAMES = List.of("start", "join", "isAlive");
-    private static final Set<String> METHODS =
-            Set.of("start()V", "join()V", "join(J)V", "join(Ljava/time/Duration;)Z", "isAlive()Z");
+    private static final List<String> NAMES = List.of("start", "join", "isAlive", "getId", "threadId");
+    private static final Set<String> METHODS = Set.of(
+            "start()V", "join()V", "join(J)V", "join(Ljava/time/Duration;)Z", "isAlive()Z", "getId()J", "threadId()J");
     private static final Map<String, Boolean> KNOWN = new ConcurrentHashMap<>();
 
     private OwnThreads() {}

@@ -52,7 +52,7 @@ public final class ThreadValues {
     }
 
     /** Simulated threads are numbered as they are made, in each run from the same number on. */
-    private static final AtomicLong NUMBERS = Counters.made(new AtomicLong(1));
+    private static final AtomicLong NUMBERS = new AtomicLong(1);
 
     /** Those of threads that a program has made. */
     private static final Map<Thread, Long> OF_THREADS = Collections.synchronizedMap(new WeakHashMap<>());
@@ -67,6 +67,11 @@ public final class ThreadValues {
 
     private ThreadValues(long number) {
         this.number = number;
+    }
+
+    static void reset() {
+        NUMBERS.set(1);
+        OF_THREADS.clear();
     }
 
     /** The id of {@code thread} in a world: that of a carrier would tell how many threads the JVM has made. */

@@ -177,7 +177,7 @@ final class Weaver implements ClassFileTransformer {
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
             // DARM's own loops are known to end, and some of them are all that its speed rests on
             if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
-            if (Initialisers.any(name, pool, foreign)) woven = Initialisers.weave(woven);
+            if (Initialisers.any(loader, name, pool, foreign)) woven = Initialisers.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
             // the JVM would swallow it and load the class as it is: a leak that nobody sees

@@ -168,4 +168,12 @@ class StrayMarksTest {
                 .map(claim -> claim.substring(claim.indexOf('[')))
                 .containsExactly("[Garage] The rent is 80 euros.", "[Garage] The rent is 65 euros.");
     }
+
+    @Test
+    void aMergeWithinATableLeavesItWhole() {
+        String rows =
+                "| Boat | Berth | Owner |\n|---|---|---|\n<<<<<<< HEAD\n| Tern | 4 | Ivo |\n=======\n| Tern | 5 | Ivo |\n>>>>>>> main\n| Gull | 6 | Ada |\n";
+
+        assertThat(ReadClaims.texts("a.md", rows)).hasSize(3).allMatch(row -> row.startsWith("Boat: "));
+    }
 }

@@ -6,6 +6,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,5 +46,19 @@ class WeaverTest {
         Class<?> loaded = new Loader().define(woven == null ? bytes : woven);
 
         assertThat(loaded.getMethod("next").invoke(null)).isEqualTo(7);
+    }
+
+    @Test
+    void theInitialiserOfAClassThatCannotSeeTheWorldIsLeftAlone() {
+        byte[] bytes = ClassFile.of()
+                .build(
+                        ClassDesc.of("apart.Plain"),
+                        type -> type.withMethodBody(
+                                "<clinit>", ConstantDescs.MTD_void, ClassFile.ACC_STATIC, code -> code.return_()));
+
+        assertThat(new Weaver().transform(new ClassLoader(null) {}, "apart/Plain", null, null, bytes))
+                .isNull();
+        assertThat(new Weaver().transform(getClass().getClassLoader(), "apart/Plain", null, null, bytes))
+                .isNotNull();
     }
 }
