@@ -10,6 +10,8 @@
   <!-- says for every look at /ready why a node is not; the answer has the reason -->
   <logger name="akka.management.internal.HealthChecksImpl" level="ERROR"/>
   <logger name="akka.cluster.Cluster" level="INFO"/>
+  <!-- Akka names the logger of an actor by who asks for it first, which may be Akka itself -->
+  <logger name="akka.actor.ActorCell" level="${DARM_LOG_LEVEL:-INFO}"/>
   <!-- a line for each message that was still meant for the process before this one -->
   <logger name="akka.remote.artery.compress.InboundActorRefCompression" level="ERROR"/>
   <!-- tells each call of a tool; what went wrong is in its answer -->

@@ -122,6 +122,8 @@ public record NodeProcess(String name, Program program, Path runFolder) {
         long deadline = System.nanoTime() + SHELL_PATIENCE.toNanos();
         while (supervisor.isAlive()
                 && System.nanoTime() < deadline
+                // on a full disk it cannot be written
+                && logFile().toFile().getUsableSpace() > 0
                 && supervision()
                         .filter(said -> said.supervisor() == supervisor.pid())
                         .isEmpty()) Thread.sleep(10);
