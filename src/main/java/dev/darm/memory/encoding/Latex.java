@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -365,23 +366,26 @@ final class Latex {
         }
         while (skip("#")) at = Math.min(at + 1, source.length());
         String meaning = arguments().strip();
+        Matcher section = ONLY_A_SECTION.matcher(meaning);
+        if (section.matches() && levels.containsKey(section.group(1))) levels.put(name, levels.get(section.group(1)));
+        learn(name, meaning);
+    }
+
+    /** Keeps the words that a command stands for, where its {@code meaning} is no more than some. */
+    private void learn(String name, String meaning) {
         // those that were made of it would go on standing for its old words
         if (macros.containsKey(name)) madeOf.getOrDefault(name, List.of()).forEach(macros::remove);
         madeOf.remove(name);
-        String defined = name;
-        WITHIN.matcher(meaning)
-                .results()
-                .filter(inner -> inner.group("name") != null)
-                .forEach(inner -> madeOf.computeIfAbsent(inner.group("name"), _ -> new ArrayList<>())
-                        .add(defined));
-        Matcher section = ONLY_A_SECTION.matcher(meaning);
-        if (section.matches() && levels.containsKey(section.group(1))) levels.put(name, levels.get(section.group(1)));
-        Matcher words = WORDS.matcher(WITHIN.matcher(meaning)
-                .replaceAll(inner -> Matcher.quoteReplacement(
-                        inner.group("shown") != null
-                                ? inner.group("shown")
-                                : macros.getOrDefault(inner.group("name"), inner.group()))));
+        Matcher words = WORDS.matcher(
+                WITHIN.matcher(meaning).replaceAll(inner -> Matcher.quoteReplacement(within(name, inner))));
         if (words.matches()) macros.put(name, words.group(1).replace('~', ' '));
+    }
+
+    /** The words of a link or command in the meaning of {@code name}; as it is written where it stands for none. */
+    private String within(String name, MatchResult inner) {
+        if (inner.group("shown") != null) return inner.group("shown");
+        madeOf.computeIfAbsent(inner.group("name"), _ -> new ArrayList<>()).add(name);
+        return macros.getOrDefault(inner.group("name"), inner.group());
     }
 
     private void item() {
