@@ -10,7 +10,6 @@ import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -26,7 +25,7 @@ final class VoidDocuments {
     static Outcome passedOver(String question, Found.Context found, Function<Found.Context, Outcome> judge) {
         Outcome outcome = judge.apply(found);
         List<Candidate> valid = found.candidates().stream()
-                .filter(one -> status(question, one).isEmpty())
+                .filter(one -> mayAnswer(question, one))
                 .toList();
         if (valid.size() == found.candidates().size()
                 || outcome instanceof Supported sure && valid.contains(sure.candidate())) return outcome;
@@ -40,12 +39,12 @@ final class VoidDocuments {
                 only.support());
     }
 
-    /** Empty where {@code one} may answer. What a second document says too may hold by that one. */
-    private static Optional<String> status(String question, Candidate one) {
-        return DocumentStatus.in(one.heading())
-                .filter(_ -> SourceRef.uris(one.sources()).size() == 1
-                        && !ON_ITSELF_OR_THE_PAST.matcher(question).find()
-                        && !namesItsNumber(question, one));
+    /** That which a second document says too may hold by that one. */
+    private static boolean mayAnswer(String question, Candidate one) {
+        return DocumentStatus.in(one.heading()).isEmpty()
+                || SourceRef.uris(one.sources()).size() != 1
+                || ON_ITSELF_OR_THE_PAST.matcher(question).find()
+                || namesItsNumber(question, one);
     }
 
     /** "What does ADR-7 say on backups?" */

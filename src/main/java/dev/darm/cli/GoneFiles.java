@@ -36,8 +36,11 @@ record GoneFiles(List<Path> paths, Set<Path> doubtful) {
         int lost = 0;
         for (Map.Entry<Path, Fed> file : known.entrySet()) {
             Path path = file.getKey();
-            if (there.excludes(path)) excluded.add(path);
-            if (there.excludes(path) || there.files().containsKey(path) || !Files.notExists(path)) continue;
+            if (there.excludes(path)) {
+                excluded.add(path);
+                continue;
+            }
+            if (there.files().containsKey(path) || !Files.notExists(path)) continue;
             gone.add(path);
             // those that were moved are not missed
             if (arrived.contains(file.getValue().stamp())) continue;

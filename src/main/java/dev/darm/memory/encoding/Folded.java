@@ -13,7 +13,7 @@ final class Folded {
         boolean gap = text.length() > 0;
         for (int i = 0; i < more.length(); i++) {
             char c = more.charAt(i);
-            if (Character.isWhitespace(c) || Character.isSpaceChar(c)) {
+            if (isSpace(c)) {
                 gap = text.length() > 0;
             } else {
                 if (gap) put(' ', line);
@@ -22,6 +22,11 @@ final class Folded {
             }
         }
         return this;
+    }
+
+    /** Whether it is folded. */
+    static boolean isSpace(char c) {
+        return Character.isWhitespace(c) || Character.isSpaceChar(c);
     }
 
     private void put(char c, int line) {

@@ -122,12 +122,9 @@ final class OuterItems {
         for (int at = offset - 1; at >= 0 && item.text().line(at) == number; at--)
             if (words.charAt(at) != ' ') letters++;
         int column = number == item.text().line(0) ? BlockMarks.listMark(line) : 0;
-        for (; letters > 0 || isSpace(line.charAt(column)); column++) if (!isSpace(line.charAt(column))) letters--;
+        for (; letters > 0 || Folded.isSpace(line.charAt(column)); column++)
+            if (!Folded.isSpace(line.charAt(column))) letters--;
         return column;
-    }
-
-    private static boolean isSpace(char c) {
-        return Character.isWhitespace(c) || Character.isSpaceChar(c);
     }
 
     /** Whether its lines are those of a list, and of the file. */

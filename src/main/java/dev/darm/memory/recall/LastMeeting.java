@@ -47,6 +47,7 @@ public record LastMeeting(Set<String> series, String question) {
     private static final Pattern OF_MINUTES =
             Pattern.compile("(?i)(?<!\\p{L})(?:meetings?|minutes|sync|" + KINDS + ")(?!\\p{L})");
     private static final Pattern NOT_HELD = Pattern.compile("(?i)\\b(?:cancell?ed|postponed)\\b");
+    private static final Pattern SAYS_NOTHING = Pattern.compile("(?i)\\d++|sync");
     private static final Pattern JOINT = Pattern.compile("[/_.-]");
 
     /**
@@ -81,7 +82,7 @@ public record LastMeeting(Set<String> series, String question) {
         /** Folders further up name whatever else lies in them. A folder for a year is passed over, and Syncthing's is none of meetings. */
         private static String withItsFolder(String uri) {
             return Stream.of(uri.split("/")).toList().reversed().stream()
-                    .filter(name -> !name.matches("(?i)\\d++|sync"))
+                    .filter(name -> !SAYS_NOTHING.matcher(name).matches())
                     .limit(2)
                     .collect(Collectors.joining(" "));
         }
@@ -98,36 +99,39 @@ public record LastMeeting(Set<String> series, String question) {
 
     /** Those of {@code found} that stand in the latest such minutes up to {@code today}; empty where none does, or where other finds leave in doubt which these are. */
     public Optional<List<Candidate>> among(List<Candidate> found, LocalDate today) {
-        return found.stream()
-                .map(this::day)
+        List<Find> finds = found.stream().map(this::find).toList();
+        return finds.stream()
+                .map(Find::day)
                 .filter(day -> !day.isEmpty() && day.compareTo(today.toString()) <= 0)
                 .max(Comparator.naturalOrder())
-                .filter(latest -> found.stream().noneMatch(one -> raisesDoubt(one, latest)))
-                .map(latest ->
-                        found.stream().filter(one -> day(one).equals(latest)).toList());
+                .filter(latest -> finds.stream().noneMatch(one -> raisesDoubt(one, latest)))
+                .map(latest -> finds.stream()
+                        .filter(one -> one.day().equals(latest))
+                        .map(Find::claim)
+                        .toList());
+    }
+
+    /** @param day of its meeting; empty where that is not of this series */
+    private record Find(Candidate claim, boolean inMinutes, String day) {}
+
+    private Find find(Candidate one) {
+        Optional<Minutes> minutes =
+                Minutes.of(one.heading(), one.sources().getFirst().uri());
+        String day = minutes.filter(its -> its.names().containsAll(series))
+                .map(Minutes::day)
+                .orElse("");
+        return new Find(one, minutes.isPresent(), day);
     }
 
     /** Whether it may be of a later meeting whose minutes are not known as such, or of one in the same month, or speaks of the last one by itself. */
-    private boolean raisesDoubt(Candidate one, String latest) {
-        String day = day(one);
-        if (!day.isEmpty()) return !day.equals(latest) && latest.startsWith(day);
+    private boolean raisesDoubt(Find find, String latest) {
+        if (!find.day().isEmpty()) return !find.day().equals(latest) && latest.startsWith(find.day());
+        Candidate one = find.claim();
         if (one.time().isEmpty()) return SAYS_LAST.matcher(one.claim().text()).find();
         return one.time().compareTo(latest) > 0
-                && minutes(one).isEmpty()
+                && !find.inMinutes()
                 && OF_MINUTES.matcher(one.claim().text()).find()
                 && series.stream()
                         .allMatch(name -> name.equals(ANY) || one.terms().contains(name));
-    }
-
-    /** Empty where it is of no such meeting. */
-    private String day(Candidate one) {
-        return minutes(one)
-                .filter(minutes -> minutes.names().containsAll(series))
-                .map(Minutes::day)
-                .orElse("");
-    }
-
-    private static Optional<Minutes> minutes(Candidate one) {
-        return Minutes.of(one.heading(), one.sources().getFirst().uri());
     }
 }
