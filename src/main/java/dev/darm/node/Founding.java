@@ -29,6 +29,9 @@ final class Founding {
     /** Chosen: time for several changes of mind. */
     private static final Duration BEGINS_WITHIN = FRESH.multipliedBy(9);
 
+    /** A member that died counts as in reach for 100 s at most, on a slow machine; one that does so for longer runs. */
+    static final Duration NAMESAKE_RUNS = Duration.ofMinutes(2);
+
     /** The next step of the node. */
     sealed interface Step {}
 
@@ -41,6 +44,13 @@ final class Founding {
     /** Begins a cluster. */
     record Begin() implements Step {}
 
+    /**
+     * Stays out, for a member has the name of this node. That may be this node itself, before it died and came back under another address.
+     *
+     * @param runs whether that member has been in reach for so long that it cannot be so
+     */
+    record Namesake(Address address, boolean runs) implements Step {}
+
     private record Answer(Heard heard, Instant until) {}
 
     private final String self;
@@ -51,6 +61,7 @@ final class Founding {
     private Optional<String> founder = Optional.empty();
     private Instant free = Instant.MIN;
     private Instant waitsSince = Instant.MIN;
+    private Optional<Instant> namesakeSince = Optional.empty();
 
     /** Founders that did not begin, each with the time until which it is not chosen again. */
     private final TreeMap<String, Instant> passedOver = new TreeMap<>();
@@ -76,6 +87,11 @@ final class Founding {
     Step step(Instant now) {
         answers.values().removeIf(answer -> !now.isBefore(answer.until()));
         List<Heard> heard = answers.values().stream().map(Answer::heard).toList();
+        Optional<Address> namesake =
+                heard.stream().flatMap(one -> one.said().namesake().stream()).findFirst();
+        Instant since = namesakeSince.orElse(now);
+        namesakeSince = namesake.map(any -> since);
+        if (namesake.isPresent()) return new Namesake(namesake.get(), now.isAfter(since.plus(NAMESAKE_RUNS)));
         List<Split.Side> clusters = Split.sides(heard);
         if (!clusters.isEmpty()) return new Join(clusters.getFirst().addresses());
         // whoever has no seat leaves it to those that have one, and waits for their cluster

@@ -1,6 +1,7 @@
 package dev.darm.node;
 
 import akka.actor.Address;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -49,6 +50,7 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
     private final Notary notary;
     private final String self;
     private final Set<String> asked = new HashSet<>();
+    private final Set<Address> namesakes = new HashSet<>();
     private Founding founding;
 
     /** Those that Akka asks to let this node in, again and again. */
@@ -77,7 +79,11 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
         this.cluster = Cluster.get(context.getSystem());
         this.world = WorldExtension.of(context.getSystem());
         this.herald = Herald.of(context.getSystem());
-        this.inquiry = new Inquiry(context.getSystem(), notary);
+        this.inquiry = new Inquiry(
+                context.getSystem(),
+                notary,
+                Optional.of(
+                        new Herald.Joiner(self, cluster.selfMember().address().toString())));
         this.notary = notary;
         this.founding = lookAround();
     }
@@ -136,7 +142,24 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
                 yield done();
             }
             case Founding.Join(List<Address> addresses) -> join(addresses);
+            case Founding.Namesake(Address address, boolean runs) -> stayOut(address, runs);
         };
+    }
+
+    private Behavior<Command> stayOut(Address other, boolean runs) {
+        if (runs) {
+            CoordinatedShutdown.get(getContext().getSystem()).run(new StopReason.RunsTwice(self, other.hostPort()));
+            return done();
+        }
+        if (namesakes.add(other))
+            getContext()
+                    .getLog()
+                    .warn(
+                            "the cluster has a member {} at {}; this node joins when that one is out of reach, and ends if it is not within {} min",
+                            self,
+                            other,
+                            Founding.NAMESAKE_RUNS.toMinutes());
+        return this;
     }
 
     /** To be told the seeds anew has Akka begin anew, and put off the time at which it gives up. */

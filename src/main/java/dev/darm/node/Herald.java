@@ -1,8 +1,10 @@
 package dev.darm.node;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -43,12 +45,29 @@ final class Herald implements Extension {
         founder = node;
     }
 
+    /** A node that wants to join, by its name and its address as Akka writes it. */
+    record Joiner(String name, String address) {}
+
     /** The answer to a question with {@code nonce}; empty while the node starts, and for one without a key. */
-    Optional<byte[]> answer(byte[] nonce) {
+    Optional<byte[]> answer(byte[] nonce, Optional<Joiner> asker) {
         Notary signing = notary;
         if (signing == null) return Optional.empty();
         Member self = cluster.selfMember();
-        return signing.sign(nonce, new Whereabouts(Peers.nameOf(self), self.address(), members(cluster), founder));
+        return signing.sign(
+                nonce,
+                new Whereabouts(
+                        Peers.nameOf(self), self.address(), members(cluster), founder, asker.flatMap(this::namesake)));
+    }
+
+    private Optional<Address> namesake(Joiner joiner) {
+        CurrentClusterState state = cluster.state();
+        if (!IN.contains(cluster.selfMember().status())) return Optional.empty();
+        for (Member member : state.getMembers())
+            if (IN.contains(member.status())
+                    && !state.getUnreachable().contains(member)
+                    && Peers.nameOf(member).equals(joiner.name())
+                    && !member.address().toString().equals(joiner.address())) return Optional.of(member.address());
+        return Optional.empty();
     }
 
     /** The names of those that this node takes for members of its cluster; empty while it is in none. */

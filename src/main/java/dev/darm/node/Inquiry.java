@@ -25,11 +25,14 @@ final class Inquiry {
     private final ActorSystem<?> system;
     private final World world;
     private final Notary notary;
+    private final Optional<Herald.Joiner> joiner;
 
     /** Nodes whose address somebody else holds, or whose key is not the one that this node knows. */
     private final Set<String> strangers = ConcurrentHashMap.newKeySet();
 
-    Inquiry(ActorSystem<?> system, Notary notary) {
+    /** @param joiner this node, where it asks in order to join */
+    Inquiry(ActorSystem<?> system, Notary notary, Optional<Herald.Joiner> joiner) {
+        this.joiner = joiner;
         this.system = system;
         this.world = WorldExtension.of(system);
         this.notary = notary;
@@ -39,7 +42,7 @@ final class Inquiry {
     CompletionStage<Optional<Heard>> ask(NodeAddress node) {
         byte[] nonce = world.secret(Notary.NONCE);
         return Http.get(system)
-                .singleRequest(HttpRequest.GET(WhereaboutsRoute.address(node, nonce)))
+                .singleRequest(HttpRequest.GET(WhereaboutsRoute.address(node, nonce, joiner)))
                 .thenCompose(reply -> reply.entity()
                         .withSizeLimit(MOST_BYTES)
                         .toStrict(Founding.FRESH.toMillis(), system)

@@ -71,7 +71,7 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
         super(context);
         this.config = config;
         this.notary = notary;
-        this.inquiry = new Inquiry(context.getSystem(), notary);
+        this.inquiry = new Inquiry(context.getSystem(), notary, Optional.empty());
         this.cluster = Cluster.get(context.getSystem());
     }
 

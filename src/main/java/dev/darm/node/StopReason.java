@@ -66,6 +66,20 @@ public sealed interface StopReason extends CoordinatedShutdown.Reason {
         }
     }
 
+    /** A member of this node's name runs at {@code other}. Were this one started again and again, it would take the place of that one at its next start. */
+    record RunsTwice(String name, String other) implements StopReason {
+        @Override
+        public String why() {
+            return name + " runs already, at " + other
+                    + "; a copy of a node needs a name, keys and a data folder of its own";
+        }
+
+        @Override
+        public ExitCode exitCode() {
+            return ExitCode.CONFIG;
+        }
+    }
+
     /**
      * The node is not needed for a while, and others go on.
      *

@@ -38,7 +38,7 @@ final class ThawWatch {
         this.listed = config.cluster();
         this.cluster = Cluster.get(system);
         this.world = WorldExtension.of(system);
-        this.inquiry = new Inquiry(system, notary);
+        this.inquiry = new Inquiry(system, notary, Optional.empty());
         this.thaw = new Thaw(world::elapsed, world.clock()::machine, this::others);
     }
 

@@ -207,6 +207,7 @@ class DarmNodeStartTest {
             new StopReason.NotKnown("nobody knows it"),
             new StopReason.Asleep("", Duration.ofHours(1)),
             new StopReason.Drained(),
+            new StopReason.RunsTwice("", ""),
             new StopReason.ActorFailed("")
         }) {
             String path = "akka.coordinated-shutdown.reason-overrides.\"%s\".exit-code"

@@ -86,7 +86,7 @@ class FoundingTest {
 
         private void step(int node) {
             switch (nodes[node].step(time(now))) {
-                case Founding.Wait() -> {}
+                case Founding.Wait _, Founding.Namesake _ -> {}
                 case Founding.Begin() -> {
                     began.add(names.get(node));
                     clusters[node] = Optional.of(names.get(node));
@@ -216,6 +216,28 @@ class FoundingTest {
         node.hear(in("b", 1, "a", "b"), at(0));
 
         assertThat(node.step(at(0))).isEqualTo(new Founding.Join(List.of(address("a"), address("b"))));
+    }
+
+    @Test
+    void aNodeStaysOutWhileAMemberHasItsNameAndJoinsWhenThatIsOutOfReach() {
+        Founding moved = new Founding("d", FOUR.notary("d"), at(0));
+        Founding copy = new Founding("d", FOUR.notary("d"), at(0));
+        Heard both = new Heard(
+                new Whereabouts("a", address("a"), List.of("a", "d"), Optional.empty(), Optional.of(address("old"))),
+                1);
+
+        for (int second = 0; second <= 121; second++) {
+            moved.hear(second < 100 ? both : in("a", 1, "a", "d"), at(second));
+            copy.hear(both, at(second));
+            copy.hear(in("b", 1, "a", "b"), at(second));
+
+            assertThat(moved.step(at(second)))
+                    .isEqualTo(
+                            second < 100
+                                    ? new Founding.Namesake(address("old"), false)
+                                    : new Founding.Join(List.of(address("a"))));
+            assertThat(copy.step(at(second))).isEqualTo(new Founding.Namesake(address("old"), second == 121));
+        }
     }
 
     private static Instant at(int second) {

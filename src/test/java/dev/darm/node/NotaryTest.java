@@ -34,6 +34,20 @@ class NotaryTest {
         assertThat(heard.power()).isEqualTo(1);
     }
 
+    @Test
+    void aNamesakeIsSignedToo() {
+        Whereabouts said = new Whereabouts(
+                "b",
+                SAID.address(),
+                SAID.members(),
+                Optional.empty(),
+                Optional.of(Address.apply("akka", "t", "10.0.0.2", 1)));
+
+        assertThat(asking.check("b", NONCE, FLEET.notary("b").sign(NONCE, said).orElseThrow())
+                        .map(Notary.Heard::said))
+                .contains(said);
+    }
+
     @Property
     void anAnswerThatIsChangedAnywhereCountsForNothing(
             @ForAll @IntRange(max = 10_000) int where, @ForAll @IntRange(min = 1, max = 255) int how) {
