@@ -2643,12 +2643,19 @@ components:
         text: {type: string, description: at most darm.gateway.max-document-size bytes of UTF-8}
         format: {type: string, enum: [markdown, text, jsonl], description: by the ending of the URI when absent}
         time: {type: string, format: date-time}
+        last:
+          type: string
+          description: >-
+            the `version` of the receipt that the feeder last got for this URI. A text that is still that version does not replace what others
+            have fed since (OUTDATED), and a changed one replaces it also at a node that has not heard of it.
+        overwrite: {type: boolean, description: "replace what others have fed since `last` all the same"}
     Receipt:
       type: object
       required: [uri, status]
       properties:
         uri: {type: string}
-        status: {type: string, enum: [ACCEPTED, UNCHANGED, SKIPPED, FAILED]}
+        status: {type: string, enum: [ACCEPTED, UNCHANGED, OUTDATED, SKIPPED, FAILED]}
+        version: {type: string, description: "of what was taken, to be given as `last` when this URI is fed again"}
         reason: {type: string, description: why it was not taken, or which entries of it were left out}
         warning: {type: string, description: "what is odd about a document that was taken: instructions to a model, a date that is still to come"}
         passages: {type: integer, minimum: 0}

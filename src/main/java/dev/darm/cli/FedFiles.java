@@ -39,14 +39,12 @@ final class FedFiles {
      *
      * @param documents the URIs of what it gave; none when it was left out
      * @param acknowledged false where they were only sent: the nodes may have them, or not
+     * @param versions by URI, as the last receipts named them; nodes of older builds name none
      */
-    record Fed(Stamp stamp, List<String> documents, boolean acknowledged) {
+    record Fed(Stamp stamp, List<String> documents, boolean acknowledged, Map<String, String> versions) {
         Fed {
             documents = List.copyOf(documents);
-        }
-
-        Fed(Stamp stamp, List<String> documents) {
-            this(stamp, documents, true);
+            versions = Map.copyOf(versions);
         }
     }
 
@@ -127,7 +125,7 @@ final class FedFiles {
         for (Path path : gone) {
             Path now = byName.get(FedInput.lastingName(path));
             if (now == null || now.equals(path)) continue;
-            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents(), fed.acknowledged())));
+            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents(), fed.acknowledged(), fed.versions())));
             remove(path);
         }
     }
@@ -168,6 +166,7 @@ final class FedFiles {
             entry.put("size", fed.stamp().size()).put("modified", fed.stamp().modified());
             if (!fed.acknowledged()) entry.put("acknowledged", false);
             fed.documents().forEach(entry.putArray("documents")::add);
+            new TreeMap<>(fed.versions()).forEach(entry.putObject("versions")::put);
         });
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.write(next, NodeApi.JSON.writeValueAsBytes(files));
@@ -183,11 +182,16 @@ final class FedFiles {
                 JsonNode fed = entry.getValue();
                 List<String> documents = new ArrayList<>();
                 fed.path("documents").forEach(uri -> documents.add(uri.asText()));
+                Map<String, String> versions = new HashMap<>();
+                fed.path("versions")
+                        .properties()
+                        .forEach(
+                                one -> versions.put(one.getKey(), one.getValue().asText()));
                 Stamp stamp = new Stamp(
                         fed.path("size").asLong(), fed.path("modified").asLong());
                 known.put(
                         Path.of(entry.getKey()),
-                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true)));
+                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true), versions));
             }
             return known;
         } catch (IOException e) {

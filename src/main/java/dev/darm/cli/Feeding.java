@@ -57,6 +57,9 @@ final class Feeding {
     /** Documents that the record has only because they were sent this time. */
     private final Set<String> firstSent = new HashSet<>();
 
+    /** The versions in the receipts for files that are not settled yet. */
+    private final Map<String, String> versions = new HashMap<>();
+
     private int batchBytes;
     private boolean onlyChanges;
     private Consumer<Text> taken = text -> {};
@@ -106,6 +109,9 @@ final class Feeding {
         List<String> old = before.map(Fed::documents).orElse(List.of());
         Map<String, List<String>> oldByText = old.stream().collect(Collectors.groupingBy(Document::text));
         boolean trusted = onlyChanges && before.map(Fed::acknowledged).orElse(true);
+        Map<String, String> last = before.map(Fed::versions).orElse(Map.of());
+        // what was sent without an acknowledgement may be the version that the nodes have now
+        boolean overwrite = input.named() || !before.map(Fed::acknowledged).orElse(true);
         Set<String> documents = new LinkedHashSet<>();
         try {
             reading.read(
@@ -114,7 +120,10 @@ final class Feeding {
                         @Override
                         public void take(Text text) {
                             documents.add(text.uri());
-                            add(new Sent(input, text, false));
+                            ObjectNode entry = entry(text);
+                            if (last.containsKey(text.uri()))
+                                entry.put("last", last.get(text.uri())).put("overwrite", overwrite);
+                            add(new Sent(input, text, false), entry);
                         }
 
                         @Override
@@ -140,7 +149,7 @@ final class Feeding {
             }
             if (!emptied) documents.addAll(old);
         }
-        read.put(input, stamp.map(seen -> new Fed(seen, List.copyOf(documents))));
+        read.put(input, stamp.map(seen -> new Fed(seen, List.copyOf(documents), true, last)));
         if (batched.isEmpty()) settleFiles();
     }
 
@@ -153,7 +162,8 @@ final class Feeding {
     }
 
     private void withdraw(FedInput input, String uri) {
-        add(new Sent(input, new Text(uri, Optional.of("text"), ""), true));
+        Text nothing = new Text(uri, Optional.of("text"), "");
+        add(new Sent(input, nothing, true), entry(nothing));
     }
 
     private static Optional<Stamp> stamp(FedInput input) {
@@ -165,12 +175,17 @@ final class Feeding {
         }
     }
 
-    private void add(Sent document) {
-        Text text = document.text();
-        ObjectNode entry = batch.addObject().put("uri", text.uri()).put("text", text.text());
+    private static ObjectNode entry(Text text) {
+        ObjectNode entry =
+                NodeApi.JSON.createObjectNode().put("uri", text.uri()).put("text", text.text());
         text.format().ifPresent(format -> entry.put("format", format));
+        return entry;
+    }
+
+    private void add(Sent document, ObjectNode entry) {
+        batch.add(entry);
         batched.add(document);
-        batchBytes += text.text().length();
+        batchBytes += document.text().text().length();
         if (batchBytes >= MAX_REQUEST_BYTES || batched.size() >= MAX_REQUEST_DOCUMENTS) sendBatch();
     }
 
@@ -205,8 +220,12 @@ final class Feeding {
                             files.get(input.path()).map(Fed::documents).orElse(List.of())));
             if (known.add(document.uri())) firstSent.add(document.uri());
         }
-        byFile.forEach((input, documents) ->
-                files.put(input.path(), new Fed(stamp(input).orElse(FedFiles.UNREAD), List.copyOf(documents), false)));
+        byFile.forEach((input, documents) -> {
+            Map<String, String> last =
+                    files.get(input.path()).map(Fed::versions).orElse(Map.of());
+            Stamp stamp = stamp(input).orElse(FedFiles.UNREAD);
+            files.put(input.path(), new Fed(stamp, List.copyOf(documents), files.has(input.path(), stamp), last));
+        });
         files.save();
     }
 
@@ -224,6 +243,8 @@ final class Feeding {
     private void settle(Sent document, JsonNode result) {
         String reason = result.path("reason").asText("");
         FedInput input = document.input();
+        if (result.hasNonNull("version"))
+            versions.put(document.uri(), result.get("version").asText());
         switch (result.path("status").asText("").toUpperCase(Locale.ROOT)) {
             case "ACCEPTED" -> {
                 (document.withdrawal() ? withdrawn : accepted).add(document.uri());
@@ -236,6 +257,7 @@ final class Feeding {
                 if (!document.withdrawal()) unchanged++;
                 readInPart(input, reason);
             }
+            case "OUTDATED" -> skipped.put(document.uri(), reason + " and stays; name this file to replace it");
             case "FAILED" -> failed.put(document.uri(), reason);
             default -> {
                 boolean fedBefore = !firstSent.contains(document.uri())
@@ -272,11 +294,15 @@ final class Feeding {
     }
 
     private Fed taken(Fed fed) {
-        return new Fed(
-                fed.stamp(),
-                fed.documents().stream()
-                        .filter(uri -> !neverTaken.contains(uri))
-                        .toList());
+        List<String> documents = fed.documents().stream()
+                .filter(uri -> !neverTaken.contains(uri))
+                .toList();
+        Map<String, String> now = new HashMap<>();
+        for (String uri : documents)
+            Optional.ofNullable(versions.remove(uri))
+                    .or(() -> Optional.ofNullable(fed.versions().get(uri)))
+                    .ifPresent(version -> now.put(uri, version));
+        return new Fed(fed.stamp(), documents, true, now);
     }
 
     /** The URIs of documents that are new to the nodes, or changed. */

@@ -8,6 +8,7 @@ import dev.darm.cli.deployment.NodeApi;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -84,8 +85,12 @@ final class CannedNode implements AutoCloseable {
     }
 
     /** The body of the latest request, whatever became of it. */
-    JsonNode latest(String path) throws IOException {
-        return NodeApi.JSON.readTree(latest.getOrDefault(path, new byte[0]));
+    JsonNode latest(String path) {
+        try {
+            return NodeApi.JSON.readTree(latest.getOrDefault(path, new byte[0]));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     String address() {

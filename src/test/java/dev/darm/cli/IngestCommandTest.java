@@ -2,11 +2,13 @@ package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,38 @@ class IngestCommandTest {
 
             assertThat(node.darm("ingest", notes.toString()).out())
                     .contains("1 document: 1 new or changed, 0 unchanged, 0 skipped, and 1 withdrawn.");
+        } finally {
+            System.clearProperty("darm.state");
+        }
+    }
+
+    @Test
+    void theLastVersionGoesBackAndOnlyANamedFileOverwritesWhatOthersFed() throws IOException {
+        node.says("/darm/chain/genesis", 200, "{}").says("/darm/status", 200, "{}");
+        Path notes = Files.createDirectory(folder.resolve("notes"));
+        Path file = Files.writeString(notes.resolve("a.md"), "one");
+        List<String> sent = new CopyOnWriteArrayList<>();
+        node.beforeEach(uri -> {
+            if (!uri.getPath().equals("/darm/ingest")) return;
+            JsonNode document = node.latest("/darm/ingest").at("/documents/0");
+            sent.add(document.path("last").asText() + " "
+                    + document.path("overwrite").asBoolean());
+        });
+        System.setProperty("darm.state", folder.resolve("state").toString());
+        try {
+            node.says("/darm/ingest", 200, "{\"results\": [{\"status\": \"ACCEPTED\", \"version\": \"v1\"}]}")
+                    .darm("ingest", notes.toString());
+            node.says("/darm/ingest", 200, "{\"results\": [{\"status\": \"FAILED\", \"reason\": \"no copy\"}]}")
+                    .darm("ingest", notes.toString());
+            CannedNode.Ran stale = node.says(
+                            "/darm/ingest",
+                            200,
+                            "{\"results\": [{\"status\": \"OUTDATED\", \"reason\": \"another was fed\"}]}")
+                    .darm("ingest", notes.toString());
+            node.darm("ingest", file.toString());
+
+            assertThat(stale.out()).contains("1 skipped", "another was fed and stays; name this file");
+            assertThat(sent).containsExactly(" false", "v1 false", "v1 false", "v1 true");
         } finally {
             System.clearProperty("darm.state");
         }

@@ -7,6 +7,8 @@ import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.model.ModelTerms;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,8 +142,24 @@ public interface GatewayPort {
     /** The events of this node from now on; the stream never ends. */
     Source<EventView, NotUsed> events();
 
-    /** A document that is fed: a URI that names it, its text, its format (by the URI's ending when absent), and its time. */
-    record Feed(String uri, String text, Optional<Format> format, Optional<String> time) {}
+    /**
+     * A document that is fed: a URI that names it, its text, its format (by the URI's ending when absent), and its time.
+     *
+     * @param last the version in the receipt that the feeder last got for this URI
+     * @param overwrite whether that very version is to replace what others have fed since
+     */
+    record Feed(
+            String uri,
+            String text,
+            Optional<Format> format,
+            Optional<String> time,
+            Optional<FedVersion> last,
+            boolean overwrite) {
+
+        public Feed(String uri, String text, Optional<Format> format, Optional<String> time) {
+            this(uri, text, format, time, Optional.empty(), false);
+        }
+    }
 
     /** How the text of a document is read. */
     enum Format {
@@ -158,20 +176,27 @@ public interface GatewayPort {
      *
      * @param reason why it, or a part of it, was not taken
      * @param warning what is odd about what was taken
+     * @param version of what was taken, as a {@link FedVersion}
      */
     record Receipt(
             String uri,
             Outcome status,
             @Nullable String reason,
             @Nullable Integer passages,
-            @Nullable String warning) {
+            @Nullable String warning,
+            @Nullable String version) {
 
         public static Receipt skipped(String uri, String reason) {
-            return new Receipt(uri, Outcome.SKIPPED, reason, null, null);
+            return new Receipt(uri, Outcome.SKIPPED, reason, null, null, null);
+        }
+
+        static Receipt outdated(String uri, Instant edited) {
+            String reason = "another version was fed from elsewhere at " + edited.truncatedTo(ChronoUnit.SECONDS);
+            return new Receipt(uri, Outcome.OUTDATED, reason, null, null, null);
         }
 
         public static Receipt failed(String uri, String reason) {
-            return new Receipt(uri, Outcome.FAILED, "not acknowledged: " + reason, null, null);
+            return new Receipt(uri, Outcome.FAILED, "not acknowledged: " + reason, null, null, null);
         }
     }
 
@@ -181,6 +206,8 @@ public interface GatewayPort {
         ACCEPTED,
         /** This very version is already held. */
         UNCHANGED,
+        /** It is as it was fed last, and somebody else has fed another version since; that one stays. */
+        OUTDATED,
         /** It was not taken, and would not be if it were fed again; the reason says why. */
         SKIPPED,
         /** It could not be made durable, for the reason given; fed again later, it may be. */

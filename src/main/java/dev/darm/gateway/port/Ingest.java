@@ -99,7 +99,7 @@ public final class Ingest {
     }
 
     private Feed read(ObjectNode document) {
-        Json.onlyFields(document, List.of("uri", "text", "format", "time"), DOCUMENT);
+        Json.onlyFields(document, List.of("uri", "text", "format", "time", "last", "overwrite"), DOCUMENT);
         String uri = Json.text(document, "uri", DOCUMENT);
         if (uri.isBlank() || uri.length() > MAX_URI_CHARS)
             throw Refusal.badRequest("bad-uri", "the URI has " + uri.length() + " characters", "1 to " + MAX_URI_CHARS);
@@ -110,7 +110,21 @@ public final class Ingest {
         int size = text.getBytes(StandardCharsets.UTF_8).length;
         if (size > settings.maxDocumentSize())
             throw Refusal.tooLarge("the document has " + size + " bytes", documentLimit());
-        return new Feed(uri, text, format(document), time(document));
+        return new Feed(uri, text, format(document), time(document), last(document), overwrite(document));
+    }
+
+    private static Optional<FedVersion> last(ObjectNode document) {
+        if (!document.has("last")) return Optional.empty();
+        Optional<FedVersion> last = FedVersion.parse(Json.text(document, "last", DOCUMENT));
+        if (last.isEmpty())
+            throw Refusal.badRequest("bad-version", "'last' is no version", "the 'version' of an earlier receipt");
+        return last;
+    }
+
+    private static boolean overwrite(ObjectNode document) {
+        if (document.has("overwrite") && !document.get("overwrite").isBoolean())
+            throw Refusal.badRequest("bad-field", "'overwrite' is neither true nor false", "true or false");
+        return document.path("overwrite").asBoolean();
     }
 
     private static Optional<Format> format(ObjectNode document) {

@@ -27,7 +27,6 @@ import dev.darm.ledger.block.Payload;
 import dev.darm.ledger.block.PayloadRules;
 import dev.darm.ledger.block.SeatChange;
 import dev.darm.ledger.chain.LogQuestion;
-import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.FedNames;
 import dev.darm.memory.consolidation.Consolidator;
 import dev.darm.memory.encoding.DocumentReader;
@@ -35,7 +34,6 @@ import dev.darm.memory.forgetting.Forgetting;
 import dev.darm.memory.forgetting.ForgettingMessage;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.library.Library;
-import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.ForgetRequest;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.recall.Care;
@@ -49,15 +47,9 @@ import dev.darm.metrics.Meters;
 import dev.darm.model.ModelTerms;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +96,6 @@ public final class NodePort implements GatewayPort {
     private final String node;
     private final StatusViews statuses;
     private final GatewaySettings settings;
-    private final DocumentReader.Limits limits;
     private final Rooms rooms;
     private final ChainViews chain;
     private final AuditViews audit;
@@ -119,6 +110,7 @@ public final class NodePort implements GatewayPort {
     private final ProvenanceViews provenance;
     private final EntryViews remembered;
     private final DocumentViews documents;
+    private final DocumentIntake intake;
     private final SurroundingsViews surroundings;
     private final AtomicLong turns = new AtomicLong();
 
@@ -157,7 +149,6 @@ public final class NodePort implements GatewayPort {
         this.node = node;
         this.statuses = new StatusViews(system, node, Map.copyOf(listed), rooms, parts);
         this.settings = settings;
-        this.limits = limits;
         this.rooms = rooms;
         this.chain =
                 new ChainViews(rooms.genesis(), rules, rooms.ledger(), rooms.copy(), system, settings.lookTimeout());
@@ -171,6 +162,7 @@ public final class NodePort implements GatewayPort {
         this.audit = new AuditViews(rooms.genesis(), chain, world::now);
         this.events = EventFeed.start(system, settings.eventsBuffer());
         this.documents = new DocumentViews(rooms.library(), system, settings.lookTimeout());
+        this.intake = new DocumentIntake(rooms.library(), system, settings, limits, parts);
         this.provenance = new ProvenanceViews(this, gate, rooms, chain, system, settings, node);
         this.remembered = new EntryViews(provenance, rooms);
         this.surroundings = new SurroundingsViews(rooms.library(), system, provenance);
@@ -276,103 +268,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<Receipt> ingest(Feed feed) {
-        return gate.onceOnTime(() -> read(feed));
-    }
-
-    private CompletionStage<Receipt> read(Feed feed) {
-        Instant time = feed.time().map(Instant::parse).orElseGet(world::now);
-        byte[] bytes = feed.text().getBytes(StandardCharsets.UTF_8);
-        DocumentReader.Reading reading;
-        try {
-            reading = DocumentReader.read(
-                    feed.uri(),
-                    new ByteArrayInputStream(bytes),
-                    time,
-                    limits,
-                    feed.format().map(NodePort::format));
-        } catch (IOException e) {
-            throw new UncheckedIOException("bytes in memory can be read", e);
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.completedFuture(Receipt.skipped(feed.uri(), String.valueOf(e.getMessage())));
-        }
-        return switch (reading) {
-            case DocumentReader.Unreadable(String reason) ->
-                CompletableFuture.completedFuture(Receipt.skipped(feed.uri(), reason));
-            case DocumentReader.Readable readable -> keep(feed.uri(), readable);
-        };
-    }
-
-    private static DocumentReader.Format format(Format format) {
-        return switch (format) {
-            case MARKDOWN -> DocumentReader.Format.MARKDOWN;
-            case TEXT -> DocumentReader.Format.TEXT;
-            case JSONL -> DocumentReader.Format.JSON_LINES;
-        };
-    }
-
-    private CompletionStage<Receipt> keep(String uri, DocumentReader.Readable reading) {
-        long fed = world.nanoTime();
-        List<Document> parts = reading.parts();
-        CompletionStage<List<LibraryMessage.FeedReply>> replies = CompletableFuture.completedFuture(List.of());
-        for (Document part : parts)
-            replies = replies.thenCompose(before -> this.<Library.Command, LibraryMessage.FeedReply>ask(
-                            rooms.library(), ref -> new Library.Feed(part, ref), settings.ingestTimeout())
-                    .thenApply(reply -> {
-                        List<LibraryMessage.FeedReply> all = new ArrayList<>(before);
-                        all.add(reply);
-                        return all;
-                    }));
-        return replies.thenCompose(all ->
-                        emptyPart(uri, parts.size() + 1).thenApply(emptied -> receipt(uri, all, reading, emptied)))
-                .thenApply(receipt -> {
-                    meters.time(Meter.INGEST_TIME, world.nanoTime() - fed);
-                    return receipt;
-                });
-    }
-
-    /** A document that became shorter leaves parts behind which say nothing any longer; whether there was one. */
-    private CompletionStage<Boolean> emptyPart(String uri, int number) {
-        String part = Document.part(uri, number);
-        return this.<Library.Command, Library.Current>look(
-                        rooms.library(), ref -> new Library.CurrentVersion(part, ref))
-                .thenCompose(current -> {
-                    Document nothing = new Document(part, world.now(), List.of());
-                    if (current.content().isEmpty()) return CompletableFuture.completedFuture(false);
-                    // an earlier try may have ended behind this one
-                    if (current.content().get().equals(nothing.content())) return emptyPart(uri, number + 1);
-                    return this.<Library.Command, LibraryMessage.FeedReply>ask(
-                                    rooms.library(), ref -> new Library.Feed(nothing, ref), settings.ingestTimeout())
-                            .thenCompose(reply -> reply.outcome() == LibraryMessage.Outcome.FAILED
-                                    ? CompletableFuture.failedFuture(new IllegalStateException(reply.reason()))
-                                    : emptyPart(uri, number + 1))
-                            .thenApply(next -> true);
-                });
-    }
-
-    private Receipt receipt(
-            String uri, List<LibraryMessage.FeedReply> replies, DocumentReader.Readable reading, boolean partsEmptied) {
-        boolean changed = partsEmptied;
-        for (LibraryMessage.FeedReply reply : replies) {
-            switch (reply.outcome()) {
-                case FAILED -> {
-                    return Receipt.failed(uri, reply.reason());
-                }
-                case ACCEPTED -> changed = true;
-                case UNCHANGED -> {}
-            }
-        }
-        // the others may have a newer version, which this one would have to replace
-        Optional<String> away = parts.standstill();
-        if (away.isPresent() && replies.stream().anyMatch(reply -> reply.outcome() == LibraryMessage.Outcome.UNCHANGED))
-            return Receipt.failed(uri, away.get());
-        return new Receipt(
-                uri,
-                changed ? Outcome.ACCEPTED : Outcome.UNCHANGED,
-                reading.leftOut().orElse(null),
-                reading.parts().stream()
-                        .mapToInt(part -> part.passages().size())
-                        .sum(),
-                changed ? Oddities.of(reading.parts(), world.now()).orElse(null) : null);
+        return gate.onceOnTime(() -> intake.take(feed));
     }
 
     // --------------------------------------------------------------- memory

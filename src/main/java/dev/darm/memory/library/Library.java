@@ -67,8 +67,17 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     public sealed interface Command {}
 
-    /** Takes a document in; answered once it is durable on two nodes, or on this one when it is alone. */
-    public record Feed(Document document, ActorRef<FeedReply> replyTo) implements Command {}
+    /**
+     * Takes a document in; answered once it is durable on two nodes, or on this one when it is alone.
+     *
+     * @param after when another version was taken in, which this one replaces and of which this node may not have heard
+     */
+    public record Feed(Document document, Optional<Instant> after, ActorRef<FeedReply> replyTo) implements Command {
+
+        public Feed(Document document, ActorRef<FeedReply> replyTo) {
+            this(document, Optional.empty(), replyTo);
+        }
+    }
 
     /** A passage by its hash, from this node or another. */
     public record FetchPassage(Hash passage, ActorRef<Found> replyTo) implements Command {}
@@ -259,9 +268,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Feed(Document document, ActorRef<FeedReply> replyTo) -> {
+            case Feed(Document document, Optional<Instant> after, ActorRef<FeedReply> replyTo) -> {
                 emptied.fed(document, world.elapsed());
-                tell(new LibraryMessage.Feed(document, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
+                tell(new LibraryMessage.Feed(document, after, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
             }
             case FetchPassage(Hash passage, ActorRef<Found> replyTo) ->
                 tell(new LibraryMessage.WantPassage(passage, shell.ticket(reply -> replyTo.tell(found(reply)))));

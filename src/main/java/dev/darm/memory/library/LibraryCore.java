@@ -102,7 +102,7 @@ public final class LibraryCore {
     private record Request(
             Hash hash, boolean document, ArrayDeque<String> next, Optional<Document> keep, long ticket) {}
 
-    private record FeedWaiter(long ticket, Outcome outcome) {}
+    private record FeedWaiter(long ticket, Outcome outcome, Instant at) {}
 
     /** @param heads the names of the nodes that may nominate, until others are told: they come first among custodians, so that a steward is one */
     public LibraryCore(String self, SortedSet<String> heads) {
@@ -239,25 +239,30 @@ public final class LibraryCore {
     private void onFeed(Feed feed, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Hash content = feed.document().content();
         Optional<Entry> known = current.find(feed.document().uri());
-        boolean unchanged = current.isUnchanged(feed.document().uri(), content, now);
+        boolean unchanged = current.isUnchanged(feed.document().uri(), content, now)
+                // or it is a revert, and this node has not heard of what lay between
+                && feed.after().filter(known.orElseThrow().at()::isBefore).isEmpty();
+        // A version fed again after a newer one is current again: it needs a later time than the one it replaces.
+        Instant at = known.map(Entry::at)
+                .filter(before -> unchanged || !now.isAfter(before))
+                .map(before -> unchanged ? before : before.plusMillis(1))
+                .orElse(now);
         Version version = versions.get(content);
         // who told of it may have died before there was a second copy
         boolean mayBeLost = unchanged && version == null && !current.isKept(known.orElseThrow(), inReach);
         if (unchanged && !mayBeLost && (version == null || version.copies().size() > 1 || inReach.size() == 1)) {
             int copies = version == null ? 1 : version.copies().size();
-            out.reply(feed.ticket(), new FeedReply(Outcome.UNCHANGED, content, copies, ""));
+            out.reply(feed.ticket(), new FeedReply(Outcome.UNCHANGED, content, at, copies, ""));
             return;
         }
         List<FeedWaiter> waiting = waiters.computeIfAbsent(content, hash -> new ArrayList<>());
-        waiting.add(new FeedWaiter(feed.ticket(), unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED));
+        waiting.add(new FeedWaiter(feed.ticket(), unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED, at));
         if (waiting.size() > 1) return;
         ArrayDeque<String> replicas = othersFrom(content);
         Document document = feed.document();
         // it keeps the time that it had, by which readers and voters tell whether it was fed before a tombstone
-        if (unchanged && document.time().isAfter(known.orElseThrow().at()))
-            document = new Document(document.uri(), known.orElseThrow().at(), document.passages());
+        if (unchanged && document.time().isAfter(at)) document = new Document(document.uri(), at, document.passages());
         if (mayBeLost) {
-            Instant at = known.orElseThrow().at();
             out.persist(new LibraryEvent.Kept(document, custodians(replicas.peek(), Optional.empty()), at));
             out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
         } else if (!unchanged) {
@@ -266,11 +271,6 @@ public final class LibraryCore {
                     .map(before -> headsFirst(before.custodians()).getFirst());
             reader.filter(heads::contains).filter(replicas::remove).ifPresent(replicas::addFirst);
             List<String> custodians = custodians(replicas.peek(), reader);
-            // A version fed again after a newer one is current again: it needs a later time than the one it replaces.
-            Instant at = known.map(Entry::at)
-                    .filter(before -> !now.isAfter(before))
-                    .map(before -> before.plusMillis(1))
-                    .orElse(now);
             out.persist(new LibraryEvent.Kept(feed.document(), custodians, at));
             out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
         }
@@ -283,7 +283,7 @@ public final class LibraryCore {
         List<FeedWaiter> waiting = waiters.remove(content);
         if (waiting == null) return;
         for (FeedWaiter waiter : waiting)
-            out.reply(waiter.ticket(), new FeedReply(waiter.outcome(), content, copies, ""));
+            out.reply(waiter.ticket(), new FeedReply(waiter.outcome(), content, waiter.at(), copies, ""));
     }
 
     private void onKeep(Keep keep, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
@@ -356,7 +356,11 @@ public final class LibraryCore {
                 out.reply(
                         waiter.ticket(),
                         new FeedReply(
-                                Outcome.FAILED, request.hash(), 1, "no other node confirmed a copy; try it again"));
+                                Outcome.FAILED,
+                                request.hash(),
+                                waiter.at(),
+                                1,
+                                "no other node confirmed a copy; try it again"));
         } else {
             out.reply(request.ticket(), new Found(Optional.empty(), Optional.empty()));
         }

@@ -16,8 +16,8 @@ public sealed interface LibraryMessage {
 
     // ---- told by this node
 
-    /** Take a document in. Answered by {@link FeedReply}. */
-    record Feed(Document document, long ticket) implements LibraryMessage {}
+    /** Take a document in, as {@link Library.Feed} asks. Answered by {@link FeedReply}. */
+    record Feed(Document document, Optional<Instant> after, long ticket) implements LibraryMessage {}
 
     /** A passage by its hash, from here or from another node. Answered by {@link Found}. */
     record WantPassage(Hash passage, long ticket) implements LibraryMessage {}
@@ -135,8 +135,8 @@ public sealed interface LibraryMessage {
 
     // ---- said to whoever asked, and to this node's agent
 
-    /** How feeding went. */
-    record FeedReply(Outcome outcome, Hash content, int copies, String reason) implements LibraryMessage {}
+    /** How feeding went; {@code at} is when that version was taken in, now or before. */
+    record FeedReply(Outcome outcome, Hash content, Instant at, int copies, String reason) implements LibraryMessage {}
 
     /** The outcome of feeding a document. */
     enum Outcome {

@@ -122,7 +122,7 @@ public final class FakeNode implements GatewayPort {
         if (document.uri().equals("full.md"))
             return CompletableFuture.failedFuture(new IOException("No space left on device"));
         fed.add(document);
-        return done(new Receipt(document.uri(), Outcome.ACCEPTED, null, 1, null));
+        return done(new Receipt(document.uri(), Outcome.ACCEPTED, null, 1, null, null));
     }
 
     @Override

@@ -120,7 +120,7 @@ final class LibraryFleet {
     Optional<FeedReply> feed(String name, Document document) {
         now = now.plusSeconds(1);
         long ticket = nextTicket++;
-        tell(name, new LibraryMessage.Feed(document, ticket));
+        tell(name, new LibraryMessage.Feed(document, Optional.empty(), ticket));
         return Optional.ofNullable((FeedReply) node(name).replies.get(ticket));
     }
 
