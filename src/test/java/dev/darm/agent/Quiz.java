@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,6 +52,9 @@ import java.util.stream.Stream;
  * matches that expression, in capitals or not; without one, the documents do not say it. A file that ends with {@code .txt} has {@link NotesWithQuestions}.
  */
 final class Quiz {
+
+    /** The day on which the questions are asked: after all documents were written. */
+    private static final LocalDate TODAY = LocalDate.of(2027, 1, 1);
 
     /**
      * A question, and what recall gives for it.
@@ -76,19 +80,26 @@ final class Quiz {
 
         /** Whether the words settle it, so that the reranker is not asked. */
         boolean isLiteral(double caution) {
-            return unread.unread() && LiteralAnswer.is(Extraction.of(question, unread, caution), question, unread);
+            return unread.unread()
+                    && choice(unread, caution).toRead(Optional.empty(), false).isEmpty();
         }
 
         /** The candidates by which {@code ask} judges it: read no further than it takes. */
         Found.Context judgedBy(double caution) {
             if (isLiteral(caution)) return unread;
-            Choice choice =
-                    new Choice(best, new TimeOfQuestion(question, best), Extraction.of(question, best, caution));
-            return choice.toRead(Optional.of(Portion.BEST), false).isEmpty() ? best : found;
+            return choice(best, caution)
+                            .toRead(Optional.of(Portion.BEST), false)
+                            .isEmpty()
+                    ? best
+                    : found;
         }
 
         Extraction.Outcome outcome(double caution) {
-            return Extraction.of(question, judgedBy(caution), caution);
+            return choice(judgedBy(caution), caution).direct();
+        }
+
+        private Choice choice(Found.Context among, double caution) {
+            return Choice.of(question, among, TODAY, caution);
         }
 
         boolean isRight(String text) {
