@@ -39,11 +39,11 @@ final class PdfEdges {
     /** Words of a label with its amount. */
     private static final int SHORT_LINE = 6;
 
+    private final Map<Integer, List<PdfLine>> pages = new TreeMap<>();
     private final Map<Integer, List<PdfLine>> edges = new TreeMap<>();
     private final Map<Integer, Integer> offsets = new HashMap<>();
 
     private PdfEdges(List<PdfLine> lines) {
-        Map<Integer, List<PdfLine>> pages = new TreeMap<>();
         for (PdfLine line : lines)
             pages.computeIfAbsent(line.page(), none -> new ArrayList<>()).add(line);
         pages.forEach((number, page) -> {
@@ -109,7 +109,17 @@ final class PdfEdges {
             for (PdfLine other : edges.getOrDefault(page, List.of()))
                 if (page != line.page() && repeats(line, other)) return true;
         // with a number that goes up with the pages: a chapter's title on its only page
-        return offsets(line).stream().anyMatch(offset -> offsets.getOrDefault(offset, 0) * 3 > edges.size());
+        return !isWithinAParagraph(line)
+                && offsets(line).stream().anyMatch(offset -> offsets.getOrDefault(offset, 0) * 3 > edges.size());
+    }
+
+    /** The numbers of two rules may go up with their pages by chance. */
+    private boolean isWithinAParagraph(PdfLine line) {
+        return line.words() > SHORT_LINE
+                && pages.getOrDefault(line.page(), List.of()).stream()
+                        .anyMatch(other -> other.size() == line.size()
+                                && other.y() != line.y()
+                                && Math.abs(other.y() - line.y()) < line.size() * WIDER);
     }
 
     private static List<PdfLine> outermost(List<PdfLine> page) {

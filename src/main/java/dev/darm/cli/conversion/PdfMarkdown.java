@@ -203,7 +203,12 @@ final class PdfMarkdown {
         private void finish() {
             if (!words.isEmpty()) {
                 TextPosition first = signs.getFirst();
-                double size = signs.stream().mapToDouble(Lines::size).max().orElse(0);
+                // the blank behind the number of an item may have the size of the heading above
+                double size = signs.stream()
+                        .filter(sign -> !SPACE.matcher(sign.getUnicode()).matches())
+                        .mapToDouble(Lines::size)
+                        .max()
+                        .orElse(size(first));
                 List<Cell> cells = PdfLine.cells(words, size);
                 found.add(new PdfLine(
                         getCurrentPageNo(),

@@ -213,6 +213,43 @@ class PdfMarkdownTest {
                 .isEqualTo("The well-known pier of the town is repainted in May, as is well-known.");
     }
 
+    @Test
+    void rulesWhoseNumbersGoUpWithThePagesAreNoRunningTitles() {
+        List<PdfLine> lines = new ArrayList<>();
+        add(lines, 1, 300, 10, false, "The club has these rules.");
+        add(lines, 2, 750, 10, false, "5. A resolution of the meeting is decided by a");
+        add(lines, 2, 762, 10, false, "show of hands.");
+        add(lines, 3, 80, 10, false, "6. In the absence of the chair somebody is elected");
+        add(lines, 3, 92, 10, false, "for the meeting.");
+
+        assertThat(SampleFiles.printed(lines))
+                .contains("is decided by a show of hands.", "is elected for the meeting.");
+    }
+
+    @Test
+    void aLargeBlankMakesNoHeadingOfItsLine() throws IOException, NotConverted {
+        try (PDDocument document = new PDDocument()) {
+            PDPage page = new PDPage(PDRectangle.A4);
+            document.addPage(page);
+            PDType1Font font = new PDType1Font(FontName.HELVETICA);
+            try (PDPageContentStream out = new PDPageContentStream(document, page)) {
+                out.beginText();
+                out.newLineAtOffset(70, 600);
+                out.setFont(font, 10);
+                out.showText("1.");
+                out.setFont(font, 14);
+                out.showText(" ");
+                out.setFont(font, 10);
+                out.showText("Boats are stored in a");
+                out.endText();
+                write(out, font, 10, 588, "secure place, to which only the officers have a key.");
+            }
+
+            assertThat(SampleFiles.text(save(document, "rules.pdf"), FileFormat.PDF))
+                    .contains("1. Boats are stored in a secure place");
+        }
+    }
+
     private static void add(List<PdfLine> lines, int page, double y, double size, boolean bold, String... cells) {
         List<PdfLine.Cell> placed = new ArrayList<>();
         for (String cell : cells) placed.add(PdfTableTest.cell(70 + 100 * placed.size(), cell));
