@@ -56,7 +56,7 @@ final class GivenAnswers {
         answered.put(answer.id(), GivenAnswer.of(answer, shown.confidence(), course, claims, highStakes, asked));
         desk.policy().given(shown);
         world.meters().set(Meter.POLICY_STATES, desk.policy().states());
-        double confidence = claims.isEmpty() ? 0 : Math.clamp(shown.confidence(), 0, 1);
+        double confidence = answer.abstained() ? 0 : Math.clamp(shown.confidence(), 0, 1);
         buffer.put(episode(shown.id(), confidence, course, claims));
     }
 

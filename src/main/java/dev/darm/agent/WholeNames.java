@@ -1,7 +1,9 @@
 package dev.darm.agent;
 
 import dev.darm.memory.encoding.CommonWords;
+import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,10 +25,20 @@ final class WholeNames {
             "(?:(?:younger|older|elder|little|best|former) )?(sister|brother|mother|father|parents|son|daughter|wife|husband|partner|friend|boss|colleague"
                     + "|neighbou?r|uncle|aunt|cousin|grandmother|grandfather|dog|cat)s? ");
 
-    private static final Pattern ASKED_ABOUT = Pattern.compile(
-            "(?:(?:Wh|How)\\p{Ll}*+ (?:\\p{Ll}++ ){0,3}?)?(?i:is|was|does|did|has|can|will) (\\p{Lu}\\p{Ll}++)(?: \\p{Ll}|\\?)");
+    private static final String ONE_NAME = "(\\p{Lu}\\p{Ll}++(?: \\p{Lu}[\\p{L}'-]*?\\p{Ll}){0,2})";
 
-    private static final Pattern TOLD_OF = Pattern.compile("(\\p{Lu}\\p{Ll}++) (?:can|will|\\p{Ll}+(?:s|ed)) ");
+    /** The words with which a question comes to whom it is about. */
+    private static final Pattern OPENING =
+            Pattern.compile("(?i)(?:(?:wh|how)\\p{L}*+ (?:\\p{L}++ ){0,3}?)?(?:is|was|does|did|has|can|will) ");
+
+    private static final Pattern ASKED_ABOUT = Pattern.compile(ONE_NAME + "(?: \\p{Ll}|\\?)");
+    private static final Pattern TOLD_OF = Pattern.compile(ONE_NAME + " (?:can|will|\\p{Ll}+(?:s|ed)) ");
+
+    /** The first cell of a row. */
+    private static final Pattern LISTED = Pattern.compile("(?:^|: )" + ONE_NAME + "; ");
+
+    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}+");
+    private static final Set<String> TITLES = Set.of("mr", "mrs", "ms", "dr", "doctor", "professor", "aunt", "uncle");
 
     /** A question puts them before what a statement begins with. */
     private static final Set<String> AUXILIARIES =
@@ -71,21 +83,52 @@ final class WholeNames {
      * @param place the headings and the address of {@code claim}
      */
     boolean isOnAnotherName(String claim, String place, Stream<String> others) {
-        Matcher asked = ASKED_ABOUT.matcher(question);
-        if (!asked.lookingAt()) return false;
-        String name = asked.group(1);
-        String whole = (place + " " + claim).toLowerCase(Locale.ROOT);
-        return !whole.contains(name.toLowerCase(Locale.ROOT))
-                && subject(claim).filter(other -> !question.contains(other)).isPresent()
-                && others.anyMatch(other -> subject(other).equals(Optional.of(name)));
+        Matcher opening = OPENING.matcher(question);
+        Optional<String> subject = subject(claim);
+        if (!opening.lookingAt() || subject.isEmpty()) return false;
+        String rest = question.substring(opening.end());
+        List<String> asked = wordsOf(rest);
+        if (asked.containsAll(wordsOf(subject.get()).stream()
+                .filter(word -> !TITLES.contains(word))
+                .toList())) return false;
+        // two of one family share a name
+        List<String> beside =
+                wordsOf(place + " " + claim.substring(subject.get().length()));
+        Matcher written = ASKED_ABOUT.matcher(rest);
+        Optional<List<String>> name = written.lookingAt() ? Optional.of(wordsOf(written.group(1))) : Optional.empty();
+        return others.flatMap(other -> subject(other).or(() -> listed(other)).stream())
+                .map(WholeNames::wordsOf)
+                .filter(known -> name.map(one -> known.getFirst().equals(one.getFirst()) && known.containsAll(one))
+                        .orElseGet(() -> Collections.indexOfSubList(asked, known) == 0))
+                .map(name::orElse)
+                .anyMatch(one -> Collections.disjoint(one, beside)
+                        && !wordsOf(subject.get()).containsAll(one));
     }
 
-    /** The name of one word with which {@code claim} begins, before a verb. */
+    /** The name with which {@code claim} begins, before a verb. A common word may have its capital for standing there. */
     private static Optional<String> subject(String claim) {
         Matcher told = TOLD_OF.matcher(claim);
-        return told.lookingAt() && !CommonWords.has(told.group(1).toLowerCase(Locale.ROOT))
-                ? Optional.of(told.group(1))
-                : Optional.empty();
+        if (!told.lookingAt()) return Optional.empty();
+        List<String> words = wordsOf(told.group(1));
+        boolean common = words.size() == 1
+                ? CommonWords.has(words.getFirst())
+                : Terms.carrying(words.getFirst()).isEmpty();
+        return common ? Optional.empty() : Optional.of(told.group(1));
+    }
+
+    private static Optional<String> listed(String claim) {
+        return LISTED.matcher(claim)
+                .results()
+                .findFirst()
+                .map(cell -> cell.group(1))
+                .filter(name -> name.indexOf(' ') > 0);
+    }
+
+    private static List<String> wordsOf(String text) {
+        return NO_LETTER
+                .splitAsStream(text.toLowerCase(Locale.ROOT))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     /** Without a common word that has its capital for beginning the text. */

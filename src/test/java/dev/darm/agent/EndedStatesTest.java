@@ -29,6 +29,12 @@ class EndedStatesTest {
             What is the timeout of Oven? | The timeout of Oven is 30 seconds. | The timeout of Oven was raised to 60 seconds.
             What does the relay run on? | The relay runs on Linux.       | The relay now runs on Windows.
             When does choir take place? | Choir takes place on Tuesdays. | Choir takes place on Fridays.
+            Who is the treasurer?    | The treasurer is Ada Brandt.      | Ada resigned as treasurer in May.
+            Who is the webmaster?    | Webmaster is Carl Dunne.          | Carl stepped down as webmaster.
+            Who is the secretary?    | The secretary is Jon Berg.        | Eva Lind was elected secretary.
+            Who is the safety officer? | Olga Reif is the safety officer. | Ben Falk succeeds Olga Reif as safety officer.
+            How is the newsletter sent? | The newsletter is sent with Lark. | The newsletter is sent with Wren, not Lark.
+            How is the site deployed? | The site is deployed with Lark.  | Correction: the site is deployed with Wren Pages, not Lark.
             """)
     void whatEndedAStateIsTheAnswer(String question, String before, String now) throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
@@ -62,6 +68,11 @@ class EndedStatesTest {
             Where does Vera work?              | Vera works at Nordlicht.           | Vera left Nordlicht at five to catch a train.
             What does Oven use as its cache?   | Oven uses Redis as its cache.      | Oven uses Kafka instead of Redis as its queue.
             What is ticket 12 blocked by?      | Ticket 12 is blocked by ticket 30. | Ticket 12 is blocked by ticket 31.
+            Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben resigned as treasurer.
+            Who is the treasurer?              | The treasurer is Ada Brandt.       | Ada resigned as secretary.
+            Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected treasurer of the choir.
+            Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected deputy treasurer.
+            How is the newsletter sent?        | The newsletter is sent with Lark.  | The invoices are sent with Wren, not Lark.
             """)
     void whatIsTrueBesideAStateDoesNotEndIt(String question, String before, String now) throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
@@ -78,6 +89,10 @@ class EndedStatesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Is Bodo allergic to peanuts? | Is Lotte allergic to peanuts? | Lotte is allergic to peanuts. | Bodo is 4 years old.
+            Is Sean Daly allergic to nuts? | Is Tom Healy allergic to nuts? | Tom Healy is allergic to nuts. | Sean Daly has epilepsy.
+            is sean daly allergic to nuts | is tom healy allergic to nuts | Tom Healy is allergic to nuts. | Sean Daly has epilepsy.
+            Is Sean allergic to nuts? | Is Tom allergic to nuts? | Tom Healy is allergic to nuts. | Sean Daly has epilepsy.
+            Is Sean Daly allergic to nuts? | Is Tom Daly allergic to nuts? | Tom Daly is allergic to nuts. | Sean Daly has epilepsy.
             On which port does the Oven API listen in staging? | On which port does the Oven API listen in production? | The Oven API listens on port 443 in production. | Staging is rebuilt at night.
             """)
     void whatHoldsOfAnotherPersonOrCaseIsNoAnswer(String other, String own, String said, String beside)

@@ -35,6 +35,10 @@ final class Afterthoughts {
 
     private static final String TAKES_BACK = "(?iu:" + CALLED_OFF + "|" + NO_LONGER + "|" + CORRECTED + ")";
 
+    /** "Una Roche takes over." does not say what. */
+    private static final Pattern SUCCESSOR = Pattern.compile(
+            "\\.(?: |\\n[ \\t]{0,8})(?<words>\\p{Lu}[\\p{L}'-]{1,30}+(?: \\p{Lu}[\\p{L}'-]{1,30}+)? (?:takes|took|will take|is taking|has taken) over)(?<stop>[.!])");
+
     /** Such a remark may be longer than two words, or stand in brackets, and needs no full stop. */
     private static final Pattern RETRACTION = Pattern.compile("\\.(?: |\\n[ \\t]{0,8})(?<words>\\(" + TAKES_BACK
             + "[.!]?\\)|(?=\\p{Lu})" + TAKES_BACK + ")[.!]?" + AT_THE_END);
@@ -71,6 +75,7 @@ final class Afterthoughts {
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
         joined = retractions(joined);
+        if (joined.contains(" over")) joined = successors(joined);
         if (joined.contains(". (")) joined = asides(REMARK.matcher(joined).replaceAll("\u2024"));
         return joined.equals(text) ? passage : passage.withText(joined);
     }
@@ -78,6 +83,10 @@ final class Afterthoughts {
     /** Whether {@code words} are a greeting, or only point elsewhere. */
     static boolean isIdle(String words) {
         return IDLE.matcher(words).matches();
+    }
+
+    private static String successors(String text) {
+        return SUCCESSOR.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
     }
 
     private static String retractions(String text) {

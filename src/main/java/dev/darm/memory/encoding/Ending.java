@@ -54,6 +54,9 @@ public final class Ending {
     /** The end of "We use tabs, not spaces", which denies nothing of the tabs. */
     private static final Pattern RATHER_THAN = Pattern.compile("(?:,? (?:and )?not| instead of| rather than) \\S++$");
 
+    private static final Pattern SET_RIGHT = Pattern.compile(
+            "(?:[^?]{0,120}?\\b(?i:correction|update): )?+(?<new>[^?]{1,200}?)(?:, not| and not|,? rather than|,? instead of) (?<old>(?:[^\\s?]++ ?){1,4})");
+
     /** The end of "Oven uses npm as its package manager": who tells what took the place of npm need not say that again. */
     private static final Pattern AS_WHAT = Pattern.compile("(\\buses? (?:\\S++ ){1,3}?)as (?:its|their|our|the) .++");
 
@@ -108,6 +111,8 @@ public final class Ending {
         String before = plain(earlier);
         String chosen = plain(RATHER_THAN.matcher(earlier).replaceFirst(""));
         return moved(now, before)
+                || Offices.ends(Change.unlabelled(later), Change.unlabelled(earlier))
+                || setRight(later, earlier)
                 || stopped(STOPPED.matcher(now), before)
                 || stopped(NO_LONGER.matcher(now), before)
                 || !later.endsWith("?")
@@ -122,7 +127,29 @@ public final class Ending {
 
     /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
     public static boolean mayEnd(String sentence) {
-        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains);
+        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
+                || Offices.changes(Change.unlabelled(sentence))
+                || (sentence.contains(" not ") || sentence.contains(" rather than "))
+                        && SET_RIGHT.matcher(sentence).matches();
+    }
+
+    /** "The list is sent with Wren, not Lark" takes back "The list is sent with Lark", and nothing else that is said of Lark. */
+    private static boolean setRight(String later, String earlier) {
+        Matcher right = SET_RIGHT.matcher(later);
+        if (!right.matches()
+                || UNSURE.matcher(plain(right.group("new"))).find()
+                || UNSURE.matcher(plain(earlier)).find()) return false;
+        Set<String> now = Set.copyOf(Terms.informative(right.group("new")));
+        List<String> wrong = Terms.informative(right.group("old"));
+        Set<String> rest = new HashSet<>(Terms.informative(earlier));
+        boolean said = !wrong.isEmpty() && rest.containsAll(wrong) && !now.containsAll(wrong);
+        wrong.forEach(rest::remove);
+        // the value is all that is new
+        return said
+                && !rest.isEmpty()
+                && now.containsAll(rest)
+                && now.size() > rest.size()
+                && now.size() <= rest.size() + wrong.size() + 2;
     }
 
     private static boolean moved(String now, String before) {

@@ -300,4 +300,10 @@ class LostWordsTest {
                         """))
                 .contains("10:00: ida: the pump is in the cellar", "10:01: forge: ole opened request 4711");
     }
+
+    @Test
+    void whoTakesOverStaysWithTheOffice() {
+        assertThat(ReadClaims.texts("a.md", "Carl stepped down as webmaster. Una Roche takes over.\n"))
+                .containsExactly("Carl stepped down as webmaster\u2024 Una Roche takes over.");
+    }
 }

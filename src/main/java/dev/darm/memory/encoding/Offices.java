@@ -1,0 +1,124 @@
+package dev.darm.memory.encoding;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The offices that one has at a time, and the sentences by which a term ends: somebody steps down, or another is elected. By words alone, and in English. */
+final class Offices {
+
+    private static final String NAME =
+            "(?<name>(?!(?:We|He|She|It|They|You|This|That|The|Nobody|No)\\b)\\p{Lu}[\\p{L}'\u2019-]++(?: \\p{Lu}[\\p{L}'\u2019-]++){0,2})";
+
+    /** Up to three words, which end before what is said of when or why. */
+    private static final String ROLE = "(?:(?:[Tt]he|[Oo]ur|its) )?(?:new |current )?"
+            + "(?<role>(?!an? )\\p{L}[\\p{L}-]++(?: (?!(?:on|in|at|from|by|after|because|with|last|this|today|yesterday|and|unanimously|unopposed|of|for)\\b)\\p{L}[\\p{L}-]++){0,2})";
+
+    /** Of what the office is. */
+    private static final String BODY = "(?: (?:of|for) (?:the |our )?(?<body>\\p{L}[\\p{L} -]{1,40}?))?";
+
+    private static final String REST =
+            "(?:,? (?:on|in|at|from|by|after|because|with|last|this|today|yesterday|and|unanimously|unopposed)\\b.*+|[;\u2024] .*+)?\\W*";
+
+    /** The title of its document before a line, and a heading that names no part of a club. */
+    private static final String PLACE =
+            "(?:[^:/]{1,80}(?: / (?i:officers|offices|committee|board|roles|contacts))?: )??";
+
+    private static final String HAS = " (?:has |have )?(?:now |just )?";
+
+    private static final List<Pattern> HOLDS =
+            all(PLACE + ROLE + BODY + "(?: is|:) " + NAME + "\\W*", NAME + " is (?=the |our )" + ROLE + BODY + "\\W*");
+
+    private static final Pattern LEAVES = Pattern.compile(NAME + "(?:" + HAS
+            + "(?:(?:stepped|steps|stood|stands) down|resigned|resigns|retired|retires|quit) as| is no longer) " + ROLE
+            + BODY + REST);
+
+    private static final List<Pattern> TAKES = all(
+            NAME + "(?: (?:was|is|has been) (?:elected|appointed|voted in|chosen|named)(?: as)?|" + HAS
+                    + "(?:(?:took|takes|taken) over as|became|becomes)| is(?= (?:the|our) new )) " + ROLE + BODY + REST,
+            NAME + HAS + "(?:succeed|replace)(?:s|d|ed) \\p{Lu}[\\p{L} '-]{1,40}? as " + ROLE + BODY + REST);
+
+    /** A sentence of {@link #LEAVES} or {@link #TAKES} has one of these. */
+    private static final List<String> VERBS = List.of(
+            " down as",
+            "resign",
+            "retire",
+            "quit",
+            "no longer",
+            "elected",
+            "appointed",
+            "voted in",
+            "chosen",
+            "named",
+            " over as",
+            "becom",
+            "became",
+            " new ",
+            "succeed",
+            "replace");
+
+    /** A club has several of these. */
+    private static final Pattern OF_MANY = Pattern.compile(".*(?:member|trustee|delegate|director|auditor|volunteer)");
+
+    private static final Pattern NOT_YET = Pattern.compile("\\b(?:[Ii]f|[Uu]nless|not|would|might|may)\\b");
+
+    private record Office(List<String> name, String role, Optional<String> body) {
+
+        static Optional<Office> in(String sentence, List<Pattern> ways) {
+            return ways.stream()
+                    .map(way -> way.matcher(sentence))
+                    .filter(Matcher::matches)
+                    .findFirst()
+                    .map(found -> new Office(
+                            Texts.words(found.group("name")),
+                            found.group("role").toLowerCase(Locale.ROOT).replace('-', ' '),
+                            Optional.ofNullable(found.group("body")).map(body -> body.toLowerCase(Locale.ROOT))));
+        }
+
+        boolean isAs(Office other) {
+            return role.equals(other.role) && body.equals(other.body);
+        }
+
+        boolean isOfTheSamePerson(Office other) {
+            return name.containsAll(other.name) || other.name.containsAll(name);
+        }
+    }
+
+    private static final int LONGEST = 240;
+
+    private Offices() {}
+
+    /** Whether {@code sentence} tells that somebody leaves an office or takes one. */
+    static boolean changes(String sentence) {
+        return sentence.length() <= LONGEST
+                && VERBS.stream().anyMatch(sentence::contains)
+                && (LEAVES.matcher(sentence).matches()
+                        || Office.in(sentence, TAKES).isPresent())
+                && !sentence.endsWith("?")
+                && !NOT_YET.matcher(sentence).find();
+    }
+
+    /** Whether whoever has an office by {@code earlier} no longer has it by {@code later}. */
+    static boolean ends(String later, String earlier) {
+        if (earlier.length() > LONGEST || !changes(later)) return false;
+        Optional<Office> left = Office.in(later, List.of(LEAVES));
+        Optional<Office> held = Office.in(earlier, HOLDS);
+        if (left.isPresent())
+            return held.or(() -> Office.in(earlier, TAKES))
+                    .filter(one -> one.isAs(left.get()) && one.isOfTheSamePerson(left.get()))
+                    .isPresent();
+        Office taken = Office.in(later, TAKES).orElseThrow();
+        return held.filter(one -> one.isAs(taken)
+                        && Collections.disjoint(one.name(), taken.name())
+                        && !OF_MANY.matcher(one.role()).matches())
+                .isPresent();
+    }
+
+    private static List<Pattern> all(String... ways) {
+        return Stream.of(ways).map(Pattern::compile).toList();
+    }
+}
