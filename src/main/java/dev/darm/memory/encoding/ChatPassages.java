@@ -89,11 +89,12 @@ final class ChatPassages {
 
     /** The words of an export in place of a picture, and of what was taken back. */
     private static final Pattern NOTHING = Pattern.compile(
-            "(?i)[\\u200E]?(?:<[^>]{0,60}>|(?:image|video|audio|sticker|gif|document) omitted|this message was deleted|you deleted this message|null)\\.?");
+            "(?i)[\\u200E]?(?:<[^>]{0,60}>|(?:image|video|audio|sticker|gif|document) omitted|this message was deleted|you deleted this message|null"
+                    + "|reacted to \".{0,80}\" with \\S{1,12}|removed an? \\S{1,12} reaction from \".{0,80}\")\\.?");
 
     /** A question in a message; the last one is the one that gets an answer. */
     private static final Pattern QUESTION =
-            Pattern.compile("((?:[^.!?\\n]|(?<=[\\p{Ll}\\d])\\.(?=[\\p{Ll}\\d])){3,160}+\\?)");
+            Pattern.compile("((?:[^.!?\\n]|(?<=[\\p{Ll}\\d])\\.(?=[\\p{Ll}\\d])){3,160}+\\?)(?![\\w%&-]++=)");
 
     private static final Pattern MESSAGE_TIME = Pattern.compile("\u203A \\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}$");
     private static final int FEWEST = 3;
@@ -346,7 +347,8 @@ final class ChatPassages {
         String said = text.toString().strip();
         text.setLength(0);
         exported = false;
-        if (said.isEmpty()) return;
+        // Zoom has the words below the name
+        if (said.isEmpty() || NOTHING.matcher(said).matches()) return;
         String whole = author + ": " + said;
         List<String> heading = new ArrayList<>(List.of(author));
         // "Seven years now" says how long what has lasted only below the question

@@ -128,7 +128,10 @@ public final class DocumentReader {
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, LATEX -> {
                 List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
-                yield prose(uri, MarkdownPassages.of(uri, markdown), markdown, time);
+                List<Passage> passages = MarkdownPassages.of(uri, markdown);
+                // what is typeset has no breaks but those that its commands make
+                boolean typeset = found == Format.LATEX || found == Format.ASCIIDOC;
+                yield prose(uri, typeset ? passages : NoteLines.apart(passages), markdown, time);
             }
             case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), lines, time);
             case TEXT ->

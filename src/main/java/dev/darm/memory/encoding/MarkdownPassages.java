@@ -81,6 +81,9 @@ final class MarkdownPassages {
 
     private String label = "";
 
+    /** Whether the headings of the first level are sections below the title. */
+    private boolean sectioned;
+
     /** Within how many items it reads. */
     private int depth;
 
@@ -124,7 +127,8 @@ final class MarkdownPassages {
     private void run(NoteFacts front) {
         headings[0] = front.title().orElseGet(() -> FileTitle.of(uri));
         int first = behindBlank(lines, front.begin());
-        if (front.title().isEmpty() && first < lines.size())
+        sectioned = FileTitle.headsSections(headings[0], lines.subList(first, lines.size()));
+        if (front.title().isEmpty() && !sectioned && first < lines.size())
             BlockMarks.heading(lines.get(first))
                     .filter(title -> title.level() == 1)
                     .ifPresent(title -> heading(1, title.text()));
@@ -167,7 +171,7 @@ final class MarkdownPassages {
         headings[level] = Texts.withoutClosing(
                 MarkdownInline.plain(DECORATION.matcher(text).replaceAll("")).strip(), ": ");
         for (int deeper = level + 1; deeper < headings.length; deeper++) headings[deeper] = "";
-        if (level == 1) headings[0] = "";
+        if (level == 1 && !sectioned) headings[0] = "";
     }
 
     private int code(int at) {
@@ -248,8 +252,7 @@ final class MarkdownPassages {
             return end;
         }
         List<String> heads = PassageBlocks.cells(names);
-        // Markdown has no table without a head, so people put their first pair there
-        boolean pair = heads.size() == 2 && !TableLines.namesColumns(heads.subList(1, 2));
+        boolean pair = TableLines.isAPair(heads, lines.subList(at + 2, end));
         if (pair || TableLines.saysOnlyPairs(heads)) names = TableLines.blank(2);
         String head = names + "\n" + lines.get(at + 1);
         StringBuilder text = new StringBuilder(pair ? head + "\n" + TableLines.row(heads) : head);

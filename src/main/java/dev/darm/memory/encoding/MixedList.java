@@ -97,9 +97,15 @@ final class MixedList {
         return of(block).isPresent();
     }
 
-    /** Whether {@code block} is such a list and stays in pieces, of which the sentences need their lead-in as a heading. */
+    /** Whether {@code block} is a list that stays in pieces, of which the sentences need their lead-in as a heading. */
     static boolean staysInPieces(String block) {
-        return of(block).filter(list -> list.inOneSentence("").isEmpty()).isPresent();
+        return of(block)
+                .map(list -> list.inOneSentence("").isEmpty())
+                .orElseGet(() -> PassageBlocks.of(block, 0).stream()
+                        .anyMatch(one -> one instanceof Item item
+                                && item.parents().isEmpty()
+                                && !isFragment(item)
+                                && !item.text().toString().endsWith(":")));
     }
 
     /** {@code lead} and all items in one sentence; empty where they are too long for that, have items of their own, or are values that may change one by one. */

@@ -31,6 +31,9 @@ final class PlainPassages {
 
     private static final Pattern WIKI = Pattern.compile("(={2,6})\\s*([^=].*?)\\s*\\1\\s*");
 
+    /** Words between two short rules: {@code ---- Anna ----}. */
+    private static final Pattern FRAMED = Pattern.compile("([-*_~#=])\\1++ ++(\\p{L}[^|]*?) ++\\1{2,}+");
+
     /** The first line of a manual page has its name at both ends; a long name is partly overwritten by what stands in between. */
     private static final Pattern MANUAL = Pattern.compile(
             "(?:(?<whole>[\\w.:+@-]{1,60}\\(\\d\\w{0,6}\\))(?=\\s{2,}.*\\k<whole>\\s*$)|(?<cut>[\\p{Lu}\\d_.:+@-]{20})).{1,1000}?"
@@ -156,14 +159,14 @@ final class PlainPassages {
     }
 
     private List<Passage> run() {
-        heading(0, FileTitle.of(uri));
+        heading(0, hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, lines));
         int at = behindBlank(lines, 0);
         while (at < lines.size()) {
             int behind = headingAt(at);
             if (behind > at) read(at);
             at = behindBlank(lines, behind > at ? behind : paragraph(at));
         }
-        return passages;
+        return hasTerms ? passages : NoteLines.apart(passages);
     }
 
     /** The index behind the paragraph that starts at {@code from}. Entries need no blank line between them. */
@@ -413,7 +416,7 @@ final class PlainPassages {
         if (manual && MANUAL.matcher(line).matches()) return at + 1;
         if (line.isBlank() || line.length() > LONGEST_HEADING) return at;
         boolean outside = indent(line) <= margin;
-        if (outside && WIKI.matcher(line.strip()).matches()) return at + 1;
+        if (outside && (WIKI.matcher(line.strip()).matches() || isFramed(line.strip()))) return at + 1;
         if (underlined(at)) return at + 2;
         boolean alone = at == 0 || lines.get(at - 1).isBlank() || indent(lines.get(at - 1)) == 0 && indent(line) > 0;
         boolean heading = indent(line) == 0 ? CAPITALS.matcher(line).matches() : indent(line) < margin;
@@ -436,8 +439,15 @@ final class PlainPassages {
         Matcher title = MANUAL.matcher(line);
         if (wiki.matches()) heading(wiki.group(1).length() - 1, wiki.group(2));
         else if (title.matches()) heading(0, title.group("name"));
+        else if (isFramed(line)) heading(LEVELS - 1, FRAMED.matcher(line).replaceFirst("$2"));
         else if (underlined(at)) heading(level(lines.get(at + 1).strip().charAt(0)), line);
         else heading(indent(lines.get(at)) == 0 ? 1 : 2, line);
+    }
+
+    /** Whether it is a heading between rules; a sentence there is a warning. */
+    private boolean isFramed(String line) {
+        Matcher framed = FRAMED.matcher(line);
+        return !hasTerms && framed.matches() && !Assertion.states(framed.group(2));
     }
 
     private int level(char underline) {

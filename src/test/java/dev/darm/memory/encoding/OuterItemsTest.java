@@ -82,4 +82,17 @@ class OuterItemsTest {
                         "Plait: directions: Bake the dough for 25 minutes.",
                         "Plait: directions: For the icing: stir the sugar into the juice.");
     }
+
+    @Test
+    void aLeadInHeadsStepsOfWhichOneHasItems() {
+        assertThat(ReadClaims.placed("a.md", """
+                        Tasks of the manager:
+
+                        1. Add the newcomer to the mailing list.
+                        2. Show these things:
+                           - the kitchen
+                           - the safe
+                        """))
+                .contains("3 [Tasks of the manager] Add the newcomer to the mailing list.");
+    }
 }

@@ -105,7 +105,7 @@ class PlainTextTest {
                         passages(
                                 "Opening times\n\n31/12/2025, 21:04 - Nora: closed\n\nAll else is plain text.\nAnd more of it.\n"))
                 .extracting(Passage::heading)
-                .containsOnly("");
+                .containsOnly("Opening times");
     }
 
     @Test

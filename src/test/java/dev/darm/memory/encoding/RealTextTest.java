@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +60,7 @@ class RealTextTest {
             String text = claim.claim().text();
             String line = lines.get(claim.source().line() - 1);
             // some have the words of their place before them
-            String behindPlace = text.substring(text.indexOf(": ") + 2 > 1 ? text.indexOf(": ") + 2 : 0);
-            assertThat(List.of(text, behindPlace)).anyMatch(said -> line.contains(said.split(" ")[0]));
+            assertThat(Stream.of(text.split(": ")).limit(4)).anyMatch(said -> line.contains(said.split(" ")[0]));
         });
     }
 

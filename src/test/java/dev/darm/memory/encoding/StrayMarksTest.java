@@ -176,4 +176,28 @@ class StrayMarksTest {
 
         assertThat(ReadClaims.texts("a.md", rows)).hasSize(3).allMatch(row -> row.startsWith("Boat: "));
     }
+
+    @Test
+    void aDayAboveOtherDaysNamesNoColumn() {
+        assertThat(ReadClaims.texts("a.md", "| Paper | Monday |\n|---|---|\n| Glass | Friday |\n"))
+                .containsExactly("Paper \u2014 Monday", "Glass \u2014 Friday");
+        assertThat(ReadClaims.texts("a.md", "| Shift | Monday |\n|---|---|\n| early | Ada |\n"))
+                .containsExactly("Shift: early; Monday: Ada");
+    }
+
+    @Test
+    void anAddressAsksNothingAndAReactionSaysNothing() {
+        assertThat(ReadClaims.placed("a.txt", """
+                        10:00:01 From Ann Lee to Everyone:
+                        \tThe agenda is at https://example.org/edit?usp=sharing
+                        10:05:00 From Bob Ray to Everyone:
+                        \tThe oven is broken.
+                        10:05:10 From Ann Lee to Everyone:
+                        \tReacted to "The oven is bro..." with +1
+                        """))
+                .hasSize(2)
+                .last()
+                .asString()
+                .endsWith("[Bob Ray \u203A 10:05] Bob Ray: The oven is broken.");
+    }
 }
