@@ -261,6 +261,7 @@ final class Clues {
         return named.isOnSomebodyElse(text)
                 || named.isOnAnotherName(
                         text, where, candidates.stream().map(one -> one.claim().text()))
+                || language == Language.ENGLISH && new MixUps(question.text(), candidates).has(candidate)
                 || Cases.differ(question.text(), text) && Cases.differ(question.text(), where + " " + text)
                 || fit.isOnTheOtherSide(text)
                 || hasAnotherSign(place)

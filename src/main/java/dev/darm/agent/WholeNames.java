@@ -25,7 +25,8 @@ final class WholeNames {
             "(?:(?:younger|older|elder|little|best|former) )?(sister|brother|mother|father|parents|son|daughter|wife|husband|partner|friend|boss|colleague"
                     + "|neighbou?r|uncle|aunt|cousin|grandmother|grandfather|dog|cat)s? ");
 
-    private static final String ONE_NAME = "(\\p{Lu}\\p{Ll}++(?: \\p{Lu}[\\p{L}'-]*?\\p{Ll}){0,2})";
+    private static final String ONE_NAME =
+            "(?:(?:Dr|Mrs?|Ms|Prof|Doctor|Professor|Aunt|Uncle)\\.? )?+(\\p{Lu}\\p{Ll}++(?: \\p{Lu}[\\p{L}'-]*?\\p{Ll}(?<!'s)){0,2})";
 
     /** The words with which a question comes to whom it is about. */
     private static final Pattern OPENING =
@@ -34,11 +35,13 @@ final class WholeNames {
     private static final Pattern ASKED_ABOUT = Pattern.compile(ONE_NAME + "(?: \\p{Ll}|\\?)");
     private static final Pattern TOLD_OF = Pattern.compile(ONE_NAME + " (?:can|will|\\p{Ll}+(?:s|ed)) ");
 
-    /** The first cell of a row. */
-    private static final Pattern LISTED = Pattern.compile("(?:^|: )" + ONE_NAME + "; ");
+    /** A name that is the first cell of a row, or owns what a sentence is on. */
+    private static final Pattern LISTED = Pattern.compile("(?:^|: )" + ONE_NAME + "(?:; |['\u2019]s )");
 
-    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}+");
-    private static final Set<String> TITLES = Set.of("mr", "mrs", "ms", "dr", "doctor", "professor", "aunt", "uncle");
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    private static final Set<String> OF_FIRMS =
+            Set.of("ltd", "limited", "inc", "corp", "corporation", "company", "co", "group");
 
     /** A question puts them before what a statement begins with. */
     private static final Set<String> AUXILIARIES =
@@ -87,22 +90,33 @@ final class WholeNames {
         Optional<String> subject = subject(claim);
         if (!opening.lookingAt() || subject.isEmpty()) return false;
         String rest = question.substring(opening.end());
-        List<String> asked = wordsOf(rest);
-        if (asked.containsAll(wordsOf(subject.get()).stream()
-                .filter(word -> !TITLES.contains(word))
-                .toList())) return false;
+        List<String> told = wordsOf(subject.get());
+        if (wordsOf(rest).containsAll(told)) return false;
         // two of one family share a name
-        List<String> beside =
-                wordsOf(place + " " + claim.substring(subject.get().length()));
-        Matcher written = ASKED_ABOUT.matcher(rest);
-        Optional<List<String>> name = written.lookingAt() ? Optional.of(wordsOf(written.group(1))) : Optional.empty();
+        List<String> beside = wordsOf(place + " "
+                + claim.substring(claim.indexOf(subject.get()) + subject.get().length()));
         return others.flatMap(other -> subject(other).or(() -> listed(other)).stream())
-                .map(WholeNames::wordsOf)
-                .filter(known -> name.map(one -> known.getFirst().equals(one.getFirst()) && known.containsAll(one))
-                        .orElseGet(() -> Collections.indexOfSubList(asked, known) == 0))
-                .map(name::orElse)
-                .anyMatch(one -> Collections.disjoint(one, beside)
-                        && !wordsOf(subject.get()).containsAll(one));
+                .flatMap(known -> asAsked(wordsOf(known), rest).stream())
+                .anyMatch(name -> Collections.disjoint(name, beside) && !mayBeOne(name, told));
+    }
+
+    /** The words of a {@code known} name with which {@code rest} of the question begins. In small letters only the whole name tells where it ends. */
+    private static Optional<List<String>> asAsked(List<String> known, String rest) {
+        Matcher written = ASKED_ABOUT.matcher(rest);
+        if (!written.lookingAt())
+            return Optional.of(known).filter(_ -> Collections.indexOfSubList(wordsOf(rest), known) == 0);
+        return Optional.of(wordsOf(written.group(1))).filter(name -> Collections.indexOfSubList(known, name) == 0);
+    }
+
+    /** "Rob Lang" may be "Robert Lang", and "Acme Ltd" is "Acme Limited". */
+    private static boolean mayBeOne(List<String> asked, List<String> told) {
+        if (told.containsAll(asked)) return true;
+        boolean shortened = asked.size() > 1
+                && asked.getLast().equals(told.getLast())
+                && asked.getFirst().regionMatches(0, told.getFirst(), 0, 2);
+        return shortened
+                || asked.getFirst().equals(told.getFirst())
+                        && (OF_FIRMS.contains(asked.getLast()) || OF_FIRMS.contains(told.getLast()));
     }
 
     /** The name with which {@code claim} begins, before a verb. A common word may have its capital for standing there. */
@@ -120,13 +134,13 @@ final class WholeNames {
         return LISTED.matcher(claim)
                 .results()
                 .findFirst()
-                .map(cell -> cell.group(1))
-                .filter(name -> name.indexOf(' ') > 0);
+                .filter(cell -> cell.group().strip().indexOf(' ', 2) > 0)
+                .map(cell -> cell.group(1));
     }
 
-    private static List<String> wordsOf(String text) {
-        return NO_LETTER
-                .splitAsStream(text.toLowerCase(Locale.ROOT))
+    /** In lower case. */
+    static List<String> wordsOf(String text) {
+        return NO_WORD.splitAsStream(text.toLowerCase(Locale.ROOT))
                 .filter(word -> !word.isEmpty())
                 .toList();
     }

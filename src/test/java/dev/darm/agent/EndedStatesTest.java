@@ -35,6 +35,13 @@ class EndedStatesTest {
             Who is the safety officer? | Olga Reif is the safety officer. | Ben Falk succeeds Olga Reif as safety officer.
             How is the newsletter sent? | The newsletter is sent with Lark. | The newsletter is sent with Wren, not Lark.
             How is the site deployed? | The site is deployed with Lark.  | Correction: the site is deployed with Wren Pages, not Lark.
+            What is the shop database? | The shop database is Lark.      | The shop database is not Lark but Wren.
+            What is the gate code?   | The gate code is 4471.            | The gate code 4471 was wrong.
+            Who is allergic to nuts? | Edwin is allergic to nuts.        | Colm is allergic to nuts, not Edwin.
+            When was the boiler serviced? | The boiler was serviced in June. | Turns out the boiler was never serviced.
+            When is the dentist appointment? | The dentist appointment is on Tuesday. | Sorry, dentist is Thursday, not Tuesday.
+            Who owns the cold store? | Mila owns the cold store.         | Mila handed the cold store over to Tom.
+            Who is the treasurer of the choir? | Hanna Roe is the treasurer of the choir. | Colin Marsh took over from Hanna Roe as treasurer.
             """)
     void whatEndedAStateIsTheAnswer(String question, String before, String now) throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
@@ -73,6 +80,10 @@ class EndedStatesTest {
             Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected treasurer of the choir.
             Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected deputy treasurer.
             How is the newsletter sent?        | The newsletter is sent with Lark.  | The invoices are sent with Wren, not Lark.
+            Which port does the server use?    | The server uses port 443.          | The test server uses port 8080, not 443.
+            What is Vera allergic to?          | Vera is allergic to penicillin.    | Vera is allergic to nuts, not just penicillin.
+            Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected treasurer in 2009.
+            Who is the coach?                  | The coach is Ada Brandt.           | Ben Falk was appointed coach at Leeds.
             """)
     void whatIsTrueBesideAStateDoesNotEndIt(String question, String before, String now) throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
@@ -93,15 +104,40 @@ class EndedStatesTest {
             is sean daly allergic to nuts | is tom healy allergic to nuts | Tom Healy is allergic to nuts. | Sean Daly has epilepsy.
             Is Sean allergic to nuts? | Is Tom allergic to nuts? | Tom Healy is allergic to nuts. | Sean Daly has epilepsy.
             Is Sean Daly allergic to nuts? | Is Tom Daly allergic to nuts? | Tom Daly is allergic to nuts. | Sean Daly has epilepsy.
+            What did Dr Fenn prescribe? | What did Dr Fenner prescribe? | Dr. Fenner prescribed amoxicillin. | Dr Fenn's office is on Mill Street.
+            What am I allergic to? | What is my sister allergic to? | My sister is allergic to shellfish. | The shop closes at six.
+            What is my blood type? | What is my husband's blood type? | My husband's blood type is O negative. | The shop closes at six.
+            How much does the Voltra X200 Pro weigh? | How much does the Voltra X200 weigh? | The Voltra X200 weighs 1.2 kg. | The Voltra X200 Pro has a 90 Wh battery.
+            What interest does the Norbank checking account pay? | What interest does the Norbank savings account pay? | The Norbank savings account pays 3.1% interest. | The Norbank checking account has a fee.
+            What car does Ivo Kessler drive? | What car does Ivo drive? | Ivo drives a green Skoda. | Ivo Brandt is a dentist.\\n\\nIvo Kessler is our accountant.
+            Who does Bruno report to? | Who does Tilda report to? | Tilda reports to Bruno. | The shop closes at six.
+            Who reports to Tilda? | Who reports to Bruno? | Tilda reports to Bruno. | The shop closes at six.
+            How much does Freya owe Jonas? | How much does Jonas owe Freya? | Jonas owes Freya 200 euros. | The shop closes at six.
+            Who hired Noemi? | Who hired Ravi? | Ravi was hired by Noemi. | The shop closes at six.
+            Who is Maud's mother? | Who is Eli's mother? | Maud is Eli's mother. | The shop closes at six.
             On which port does the Oven API listen in staging? | On which port does the Oven API listen in production? | The Oven API listens on port 443 in production. | Staging is rebuilt at night.
             """)
     void whatHoldsOfAnotherPersonOrCaseIsNoAnswer(String other, String own, String said, String beside)
             throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
-            agent.learn("notes.md", said + " " + beside + "\n\nJonas repairs accordions.");
+            agent.learn("notes.md", said + " " + beside.translateEscapes() + "\n\nJonas repairs accordions.");
 
             assertThat(agent.ask(other).abstained()).isTrue();
             assertThat(agent.ask(own).text()).isEqualTo(said);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Which town does Robert Lang live in?      | Rob Lang lives in the town of Celle. | Robert Lang repairs clocks.
+            When does the shop open?                  | We open the shop at 8.         | The till is new.
+            Who did Ada marry?                        | Bruno married Ada in Celle.    | The till is new.
+            """)
+    void anotherFormOfANameOrASentenceStillAnswers(String question, String said, String beside) throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("notes.md", said + "\n\n" + beside + "\n\nJonas repairs accordions.");
+
+            assertThat(agent.ask(question).text()).isEqualTo(said);
         }
     }
 }

@@ -39,23 +39,23 @@ public final class Ending {
                     "(?<old>.+?) (?:was|were|is|been|got) (?:now )?(?:replaced|superseded) (?:as .+? )?(?:with|by) (?<new>.++)",
                     ".*?\\b(?:switched|migrated|moved|changed|upgraded) .*?\\bfrom (?<old>.+?) to (?<new>.++)",
                     ".*?\\b(?:uses?|using) (?<new>.+?) instead of (?<old>.++)",
-                    "(?<new>.+?) (?:took|taken|takes) over .*?\\bfrom (?<old>.++)")
+                    "(?<new>.+?) (?:took|taken|takes) over .*?\\bfrom (?<old>.++)",
+                    "(?<new>.+?) (?:replaced|replaces) (?<old>.+?) as .++",
+                    "(?<old>.+?) (?:has )?(?:handed|sold|transferred) .+? to (?<new>.++)")
             .map(Pattern::compile)
             .toList();
 
     /** Terms that only tie a thing to its role: "we currently use". */
-    private static final Set<String> TIES = Set.copyOf(Terms.of(
-            "use using run project stack team owns leads chairs maintains manages responsible currently still now"));
+    private static final Set<String> TIES = Set.copyOf(
+            Terms.of(
+                    "use using run project stack team owns belongs leads chairs maintains manages responsible currently still now"));
 
     private static final Set<String> OF_REPLACING = Set.copyOf(
             Terms.of(
-                    "replaced swapped superseded switched migrated moved changed upgraded took over instead got correction update finally today"));
+                    "replaced swapped superseded switched migrated moved changed upgraded took over handed sold transferred instead got correction update finally today"));
 
     /** The end of "We use tabs, not spaces", which denies nothing of the tabs. */
     private static final Pattern RATHER_THAN = Pattern.compile("(?:,? (?:and )?not| instead of| rather than) \\S++$");
-
-    private static final Pattern SET_RIGHT = Pattern.compile(
-            "(?:[^?]{0,120}?\\b(?i:correction|update): )?+(?<new>[^?]{1,200}?)(?:, not| and not|,? rather than|,? instead of) (?<old>(?:[^\\s?]++ ?){1,4})");
 
     /** The end of "Oven uses npm as its package manager": who tells what took the place of npm need not say that again. */
     private static final Pattern AS_WHAT = Pattern.compile("(\\buses? (?:\\S++ ){1,3}?)as (?:its|their|our|the) .++");
@@ -78,6 +78,9 @@ public final class Ending {
             "hate",
             "replaced",
             "swapped",
+            "handed",
+            "sold",
+            "transferred",
             "superseded",
             "switched",
             "migrated",
@@ -112,7 +115,7 @@ public final class Ending {
         String chosen = plain(RATHER_THAN.matcher(earlier).replaceFirst(""));
         return moved(now, before)
                 || Offices.ends(Change.unlabelled(later), Change.unlabelled(earlier))
-                || setRight(later, earlier)
+                || Corrections.takesBack(later, earlier)
                 || stopped(STOPPED.matcher(now), before)
                 || stopped(NO_LONGER.matcher(now), before)
                 || !later.endsWith("?")
@@ -129,27 +132,7 @@ public final class Ending {
     public static boolean mayEnd(String sentence) {
         return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
                 || Offices.changes(Change.unlabelled(sentence))
-                || (sentence.contains(" not ") || sentence.contains(" rather than "))
-                        && SET_RIGHT.matcher(sentence).matches();
-    }
-
-    /** "The list is sent with Wren, not Lark" takes back "The list is sent with Lark", and nothing else that is said of Lark. */
-    private static boolean setRight(String later, String earlier) {
-        Matcher right = SET_RIGHT.matcher(later);
-        if (!right.matches()
-                || UNSURE.matcher(plain(right.group("new"))).find()
-                || UNSURE.matcher(plain(earlier)).find()) return false;
-        Set<String> now = Set.copyOf(Terms.informative(right.group("new")));
-        List<String> wrong = Terms.informative(right.group("old"));
-        Set<String> rest = new HashSet<>(Terms.informative(earlier));
-        boolean said = !wrong.isEmpty() && rest.containsAll(wrong) && !now.containsAll(wrong);
-        wrong.forEach(rest::remove);
-        // the value is all that is new
-        return said
-                && !rest.isEmpty()
-                && now.containsAll(rest)
-                && now.size() > rest.size()
-                && now.size() <= rest.size() + wrong.size() + 2;
+                || Corrections.isOne(sentence);
     }
 
     private static boolean moved(String now, String before) {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The title that the name of a file gives to a note without one: {@code vault/Kettle server.md} is on the Kettle server. */
 public final class FileTitle {
@@ -49,14 +50,15 @@ public final class FileTitle {
         String named = of(uri);
         Matcher note = NOTE.matcher(Document.text(uri));
         if (!note.find()) return named;
-        int at = BlockMarks.behindBlank(lines, 0);
-        if (at + 2 < lines.size() && lines.get(at + 1).isBlank()) {
-            String first = lines.get(at).strip();
-            if (TITLE.matcher(first).matches()
-                    && !Assertion.states(first)
-                    && !isGeneral(first)
-                    && !GREETING.matcher(first).lookingAt()
-                    && Terms.frozen(first).containsAll(Terms.frozen(named))) return first;
+        // of several none heads all
+        List<Integer> titles = IntStream.range(0, lines.size())
+                .filter(at -> isATitle(lines, at))
+                .limit(2)
+                .boxed()
+                .toList();
+        if (titles.equals(List.of(BlockMarks.behindBlank(lines, 0)))) {
+            String first = lines.get(titles.getFirst()).strip();
+            if (Terms.frozen(first).containsAll(Terms.frozen(named))) return first;
         }
         if (!named.isEmpty()) return named;
         if (note.group("word") != null && !isGeneral(note.group("word")))
@@ -64,6 +66,16 @@ public final class FileTitle {
         return note.group("year") == null || isGeneral(note.group("folder"))
                 ? ""
                 : note.group("folder").replace('_', ' ') + " " + note.group("year");
+    }
+
+    private static boolean isATitle(List<String> lines, int at) {
+        if (at + 2 >= lines.size()
+                || at > 0 && !lines.get(at - 1).isBlank()
+                || !lines.get(at + 1).isBlank()) return false;
+        String line = lines.get(at).strip();
+        return TITLE.matcher(line).matches()
+                && !Assertion.states(line)
+                && !GREETING.matcher(line).lookingAt();
     }
 
     /**

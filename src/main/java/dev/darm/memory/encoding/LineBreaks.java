@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Tells a paragraph whose writer began a new line for each thing, as in a shopping list or a log, from prose that was wrapped. A break was meant where the line is open and
@@ -17,7 +18,17 @@ final class LineBreaks {
      * @param at the index of the line on which it begins
      * @param indent in columns
      */
-    record MeantLine(int at, int indent, String words) {}
+    record MeantLine(int at, int indent, String words) {
+
+        /** Whether it only parts others. */
+        boolean isARule() {
+            return words.length() > 2 && words.codePoints().noneMatch(Character::isLetterOrDigit);
+        }
+
+        private MeantLine with(String more) {
+            return new MeantLine(at, indent, words + " " + more);
+        }
+    }
 
     private enum Break {
         MEANT,
@@ -45,12 +56,28 @@ final class LineBreaks {
     private static final Set<String> ARTICLES =
             Set.of("A", "An", "The", "Un", "Una", "Une", "Ein", "Eine", "Der", "Die", "Das", "Le", "La", "El");
 
+    /** No line of a list ends with one of these. */
+    private static final Set<String> OPEN = StopWords.words("""
+            the a an of to with for than that whether and or nor not is are was were my our your their der die das dass und oder nicht ist sind que et y
+            """);
+
+    /** A line that begins so narrows the one before. */
+    private static final Pattern NARROWS = Pattern.compile(
+            "(?:(?i:unless|except|only|provided|au\u00DFer|nur|sofern|sauf|salvo)|if|but|until|wenn|falls|aber) ");
+
+    /** A line on which the truth of the next ones may hang, and of which nothing tells how far it reaches. */
+    private static final Pattern GOVERNS = Pattern.compile(
+            "(?i)(?:if|when|unless|wenn|falls) [^,]*[^,.:!?]|.*\\b(?:thinks?|thought|believes?|says?|said|claims?|agreed?|doubts?|hopes?|sure|true|false|wrong|myths?)");
+
     private LineBreaks() {}
 
     /** The lines of {@code paragraph} as they were meant; none where it is prose. No line may be blank. */
     static List<MeantLine> of(List<String> paragraph) {
         if (paragraph.size() < 2) return List.of();
         List<String> lines = paragraph.stream().map(String::strip).toList();
+        if (lines.subList(0, lines.size() - 1).stream()
+                .anyMatch(line ->
+                        !BlockMarks.keyValue(line) && GOVERNS.matcher(line).matches())) return List.of();
         int width = paragraph.stream()
                 .mapToInt(line -> line.stripTrailing().length())
                 .max()
@@ -63,19 +90,24 @@ final class LineBreaks {
         int together = 0;
         for (int at = 1; at < lines.size(); at++) {
             String next = lines.get(at);
-            // a rule, or an ornament
-            if (Assertion.words(next).isEmpty()) continue;
             int indent = BlockMarks.indent(paragraph.get(at));
+            MeantLine alone = new MeantLine(at, indent, next);
+            // a tick or a cross belongs to the line above
+            if (!alone.isARule() && Assertion.words(next).isEmpty()) {
+                line = line.with(next);
+                continue;
+            }
             // one blank is a slip
             if (Math.abs(indent - line.indent()) == 1) indent = line.indent();
-            Break kind = between(line, end, next, indent, width, closed);
+            Break kind =
+                    alone.isARule() || line.isARule() ? Break.CLOSED : between(line, end, next, indent, width, closed);
             end = paragraph.get(at).stripTrailing();
             if (kind == Break.MEANT) apart++;
             else if (kind != Break.CLOSED) together++;
             if (kind == Break.WITHIN
                     || kind == Break.FULL
                             && (beginsLarge(line.words()) && beginsSmall(next) || Assertion.closed(next))) {
-                line = new MeantLine(line.at(), line.indent(), line.words() + " " + next);
+                line = line.with(next);
             } else {
                 meant.add(line);
                 line = new MeantLine(at, indent, next);
@@ -92,20 +124,21 @@ final class LineBreaks {
     private static Break between(MeantLine line, String end, String next, int indent, int width, boolean closed) {
         boolean below = indent > line.indent() && end.length() < NARROWEST;
         if (Assertion.closed(end) || end.endsWith(":")) return Break.CLOSED;
-        if (end.endsWith("?")) return below ? Break.MEANT : Break.CLOSED;
+        if (end.endsWith("?")) return below || !closed ? Break.MEANT : Break.CLOSED;
         if (",;(/&+=\\-".indexOf(end.charAt(end.length() - 1)) >= 0 || end.lastIndexOf('(') > end.lastIndexOf(')'))
             return Break.WITHIN;
-        if (below || indent < line.indent() && end.length() < NARROWEST) return Break.MEANT;
         List<String> words = Texts.words(end);
+        if (NARROWS.matcher(next).lookingAt() && !BlockMarks.keyValue(next)) return Break.WITHIN;
+        if (below || indent < line.indent() && end.length() < NARROWEST) return Break.MEANT;
+        if (words.size() > 1 && OPEN.contains(words.getLast())) return Break.WITHIN;
         String first = Texts.words(next).getFirst();
         boolean small = beginsSmall(next) && !BlockMarks.keyValue(next);
+        boolean sentence = line.words().length() > WIDEST || isASentence(line.words());
         if (ties(words.getLast()) && (small || end.length() >= NARROWEST)) return Break.WITHIN;
-        if (small && beginsLarge(line.words()) && (closed || ties(first) || isASentence(line.words())))
-            return Break.WITHIN;
+        if (small && beginsLarge(line.words()) && (closed || ties(first) || sentence)) return Break.WITHIN;
         // verse has a capital on each line
         if (closed && ties(first.toLowerCase(Locale.ROOT)) && !ARTICLES.contains(first)) return Break.WITHIN;
-        if (isASentence(line.words()) && Sentences.of(next).size() > 1 && !Character.isDigit(next.charAt(0)))
-            return Break.WITHIN;
+        if (sentence && Sentences.of(next).size() > 1 && !Character.isDigit(next.charAt(0))) return Break.WITHIN;
         boolean full =
                 end.length() >= NARROWEST && width <= WIDEST && 10 * (end.length() + 1 + first.length()) > 9 * width;
         return full ? Break.FULL : Break.MEANT;

@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Paragraphs with {@linkplain LineBreaks a line for each thing} and no marks of a list, which would be run together into one sentence. A line heads those that are indented below
- * it, and a label with a colon those that follow. Statements become a passage each, and things one list; both have what heads them written before them, since that may be
- * a "Never".
+ * Paragraphs with {@linkplain LineBreaks a line for each thing} and no marks of a list, which would be run together into one sentence. Statements become a passage each, and things
+ * one list; both have {@linkplain LineOutline what heads them} written before them, since that may be a "Never".
  */
 final class NoteLines {
 
@@ -23,8 +22,8 @@ final class NoteLines {
     /** A longer list is not kept as a whole where each of its lines is. */
     private static final int LONGEST_WHOLE = 1000;
 
-    private static final int LONGEST_TITLE = 4;
-    private static final int DEEPEST = 4;
+    /** In characters: a label stands before each of its lines. */
+    private static final int LONGEST_LABEL = 200;
 
     private static final Pattern CODE =
             Pattern.compile("```|~~~|\\$\\$|\u2028|\\||[;{}] *+\n|^(?:SELECT|INSERT|UPDATE|DELETE|CREATE|ALTER) ");
@@ -32,7 +31,6 @@ final class NoteLines {
     private static final Pattern FIELD = Pattern.compile("^(\\p{L}[\\p{L}\\p{N} -]{0,40}):: ");
 
     private static final Pattern EMPTY_FIELD = Pattern.compile("\\w::(?: \u2026)?$");
-    private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
     private final Passage passage;
     private final Place place;
@@ -73,6 +71,9 @@ final class NoteLines {
                         line.at(), line.indent(), FIELD.matcher(line.words()).replaceFirst("$1: ")))
                 .toList();
         if (meant.isEmpty()
+                || meant.stream()
+                        .anyMatch(line ->
+                                line.words().endsWith(":") && line.words().length() > LONGEST_LABEL)
                 || lines.subList(0, end).stream()
                         .allMatch(line -> BlockMarks.indent(line) == 0 && BlockMarks.keyValue(line)))
             return List.of(passage);
@@ -89,12 +90,10 @@ final class NoteLines {
                 .filter(_ -> !lines.getFirst().stripTrailing().endsWith(":"))
                 .map(one -> Texts.withoutClosing(one.text(), " \u2026\n"))
                 .filter(words -> words.endsWith(":") && words.indexOf('\n') < 0 && words.length() <= Place.LONGEST_PART)
-                .map(NoteLines::label)
+                .map(LineOutline::label)
                 .stream()
                 .toList();
-        if (above.isEmpty() && hasATitle(meant))
-            group(meant.subList(1, meant.size()), List.of(meant.getFirst().words()));
-        else group(meant, above);
+        for (LineOutline.Siblings some : LineOutline.of(meant, above)) siblings(some.lines(), some.labels());
         int rest = BlockMarks.behindBlank(lines, end);
         if (rest < lines.size())
             read.add(new Passage(
@@ -106,97 +105,15 @@ final class NoteLines {
         return read;
     }
 
-    /** Whether the first line is a few words above sentences. */
-    private static boolean hasATitle(List<MeantLine> lines) {
-        if (lines.size() < 2) return false;
-        String first = lines.getFirst().words();
-        return Assertion.words(first).size() <= LONGEST_TITLE
-                && Character.isLetter(first.codePointAt(0))
-                && Character.isLetter(first.codePointBefore(first.length()))
-                && !Assertion.states(first)
-                && lines.stream()
-                        .allMatch(line -> line.indent() == lines.getFirst().indent())
-                && areStatements(lines.subList(1, lines.size()));
-    }
-
-    private static boolean areStatements(List<MeantLine> lines) {
-        return 2
-                        * lines.stream()
-                                .map(MeantLine::words)
-                                .filter(NoteLines::isAStatement)
-                                .count()
-                >= lines.size();
-    }
-
-    private static boolean isAStatement(String line) {
-        return BlockMarks.keyValue(line)
-                || LineBreaks.isASentence(line)
-                || DAY.matcher(line).lookingAt();
-    }
-
-    /** Reads lines that stand under the same {@code labels}, each with those that it heads. */
-    private void group(List<MeantLine> lines, List<String> labels) {
-        List<MeantLine> beside = new ArrayList<>();
-        int at = 0;
-        while (at < lines.size()) {
-            MeantLine line = lines.get(at);
-            int end = labels.size() < DEEPEST ? headed(lines, at) : at + 1;
-            if (end == at + 1) beside.add(line);
-            else {
-                siblings(beside, labels);
-                beside.clear();
-                if (!isALabel(line) && isAStatement(line.words())) statement(line, labels);
-                List<String> inner = new ArrayList<>(labels);
-                inner.add(label(line.words()));
-                group(lines.subList(at + 1, end), inner);
-            }
-            at = end;
-        }
-        siblings(beside, labels);
-    }
-
-    /** The index behind the lines that the one at {@code at} heads. */
-    private static int headed(List<MeantLine> lines, int at) {
-        MeantLine line = lines.get(at);
-        boolean label = isALabel(line);
-        int end = at + 1;
-        if (!label && line.words().length() > Place.LONGEST_PART) return end;
-        while (end < lines.size() && lines.get(end).indent() > line.indent()) end++;
-        if (end > at + 1 || !label) return end;
-        // a field that was left empty is no label of the next one
-        if (end < lines.size()
-                && BlockMarks.keyValue(lines.get(end).words())
-                && at > 0
-                && line.words().endsWith(":")) return end;
-        while (end < lines.size()
-                && lines.get(end).indent() >= line.indent()
-                && !(lines.get(end).indent() == line.indent() && isALabel(lines.get(end)))) end++;
-        return end;
-    }
-
-    private static boolean isALabel(MeantLine line) {
-        return line.words().endsWith(":") || DAY.matcher(line.words()).matches();
-    }
-
-    private static String label(String line) {
-        return InnerPoints.joined(Texts.withoutClosing(line, ":?.! "));
-    }
-
-    private void siblings(List<MeantLine> all, List<String> labels) {
-        List<MeantLine> lines =
-                all.stream().filter(line -> !line.words().endsWith(":")).toList();
-        if (lines.isEmpty()) return;
-        if (!areStatements(lines)) {
-            things(lines, labels);
-            return;
-        }
+    private void siblings(List<MeantLine> lines, List<String> labels) {
         int from = 0;
-        for (int at = 0; at < lines.size(); at++) {
-            if (!isAStatement(lines.get(at).words())) continue;
-            things(lines.subList(from, at), labels);
-            statement(lines.get(at), labels);
-            from = at + 1;
-        }
+        if (LineOutline.areStatements(lines))
+            for (int at = 0; at < lines.size(); at++) {
+                if (!LineOutline.isAStatement(lines.get(at).words())) continue;
+                things(lines.subList(from, at), labels);
+                statement(lines.get(at), labels);
+                from = at + 1;
+            }
         things(lines.subList(from, lines.size()), labels);
     }
 
@@ -238,7 +155,8 @@ final class NoteLines {
         // a day alone heads the entry of a log; among other words it is not that on which they were written
         for (String label : labels)
             if (label.length() <= Place.LONGEST_PART
-                    && (SaidAt.of(label).isEmpty() || DAY.matcher(label).matches())) path.add(label);
+                    && (SaidAt.of(label).isEmpty()
+                            || LineOutline.DAY.matcher(label).matches())) path.add(label);
         return Pieces.of(text, passage.firstLine() + line.at()).stream()
                 .map(piece ->
                         new Passage(passage.uri(), piece.line(), Headings.join(path), piece.text(), Optional.empty()))

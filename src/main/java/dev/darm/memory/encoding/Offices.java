@@ -21,8 +21,10 @@ final class Offices {
     /** Of what the office is. */
     private static final String BODY = "(?: (?:of|for) (?:the |our )?(?<body>\\p{L}[\\p{L} -]{1,40}?))?";
 
-    private static final String REST =
-            "(?:,? (?:on|in|at|from|by|after|because|with|last|this|today|yesterday|and|unanimously|unopposed)\\b.*+|[;\u2024] .*+)?\\W*";
+    /** Words that change nothing of what happened. A year may be long past or still to come, and "at Leeds" is another club. */
+    private static final String REST = "(?:,? (?:(?:on|in|last|this) (?:\\d\\d? )?(?i:" + Change.DAYS
+            + "|week|month)(?: \\d\\d?)?|today|yesterday|unanimously|unopposed"
+            + "|at the (?:AGM|meeting)|(?:by|with) \\d[^.]{0,30}|(?:after|because) [^.]{1,80}))*+(?:[;\u2024] .*+)?\\W*";
 
     /** The title of its document before a line, and a heading that names no part of a club. */
     private static final String PLACE =
@@ -37,32 +39,26 @@ final class Offices {
             + "(?:(?:stepped|steps|stood|stands) down|resigned|resigns|retired|retires|quit) as| is no longer) " + ROLE
             + BODY + REST);
 
+    /** The name is that of who had it. */
+    private static final Pattern IS_FOLLOWED =
+            Pattern.compile("\\p{Lu}[\\p{L} '-]{1,40}? (?:succeed(?:s|ed)|replace[sd]|(?:took|takes|taken) over from) "
+                    + NAME + " as " + ROLE + BODY + REST);
+
+    private static final List<Pattern> ENDS = List.of(LEAVES, IS_FOLLOWED);
+
     private static final List<Pattern> TAKES = all(
             NAME + "(?: (?:was|is|has been) (?:elected|appointed|voted in|chosen|named)(?: as)?|" + HAS
                     + "(?:(?:took|takes|taken) over as|became|becomes)| is(?= (?:the|our) new )) " + ROLE + BODY + REST,
             NAME + HAS + "(?:succeed|replace)(?:s|d|ed) \\p{Lu}[\\p{L} '-]{1,40}? as " + ROLE + BODY + REST);
 
-    /** A sentence of {@link #LEAVES} or {@link #TAKES} has one of these. */
+    /** A sentence that tells of a change has one of these. */
     private static final List<String> VERBS = List.of(
-            " down as",
-            "resign",
-            "retire",
-            "quit",
-            "no longer",
-            "elected",
-            "appointed",
-            "voted in",
-            "chosen",
-            "named",
-            " over as",
-            "becom",
-            "became",
-            " new ",
-            "succeed",
-            "replace");
+            " down as|resign|retire|quit|no longer|elected|appointed|voted in|chosen|named| over |becom|became| new |succeed|replace"
+                    .split("\\|"));
 
-    /** A club has several of these. */
-    private static final Pattern OF_MANY = Pattern.compile(".*(?:member|trustee|delegate|director|auditor|volunteer)");
+    /** The offices in which a new holder ends the term of the old one; a club has several trustees. */
+    private static final Pattern OF_ONE = Pattern.compile(
+            "(?:.* )?(?:president|chair(?:man|woman|person)?|treasurer|secretary|webmaster|captain|coach|manager|officer|lead|leader|coordinator|editor|head|ceo|cto|cfo)");
 
     private static final Pattern NOT_YET = Pattern.compile("\\b(?:[Ii]f|[Uu]nless|not|would|might|may)\\b");
 
@@ -79,12 +75,18 @@ final class Offices {
                             Optional.ofNullable(found.group("body")).map(body -> body.toLowerCase(Locale.ROOT))));
         }
 
-        boolean isAs(Office other) {
-            return role.equals(other.role) && body.equals(other.body);
+        /** Whether it is the same person's; who names that person need not say of what the office is. */
+        boolean isThatOf(Office other) {
+            return role.equals(other.role)
+                    && (body.isEmpty() || body.equals(other.body))
+                    && (name.containsAll(other.name) || other.name.containsAll(name));
         }
 
-        boolean isOfTheSamePerson(Office other) {
-            return name.containsAll(other.name) || other.name.containsAll(name);
+        boolean follows(Office other) {
+            return role.equals(other.role)
+                    && body.equals(other.body)
+                    && Collections.disjoint(name, other.name)
+                    && OF_ONE.matcher(role).matches();
         }
     }
 
@@ -96,8 +98,9 @@ final class Offices {
     static boolean changes(String sentence) {
         return sentence.length() <= LONGEST
                 && VERBS.stream().anyMatch(sentence::contains)
-                && (LEAVES.matcher(sentence).matches()
-                        || Office.in(sentence, TAKES).isPresent())
+                && Office.in(sentence, ENDS)
+                        .or(() -> Office.in(sentence, TAKES))
+                        .isPresent()
                 && !sentence.endsWith("?")
                 && !NOT_YET.matcher(sentence).find();
     }
@@ -105,17 +108,14 @@ final class Offices {
     /** Whether whoever has an office by {@code earlier} no longer has it by {@code later}. */
     static boolean ends(String later, String earlier) {
         if (earlier.length() > LONGEST || !changes(later)) return false;
-        Optional<Office> left = Office.in(later, List.of(LEAVES));
         Optional<Office> held = Office.in(earlier, HOLDS);
-        if (left.isPresent())
-            return held.or(() -> Office.in(earlier, TAKES))
-                    .filter(one -> one.isAs(left.get()) && one.isOfTheSamePerson(left.get()))
-                    .isPresent();
-        Office taken = Office.in(later, TAKES).orElseThrow();
-        return held.filter(one -> one.isAs(taken)
-                        && Collections.disjoint(one.name(), taken.name())
-                        && !OF_MANY.matcher(one.role()).matches())
+        boolean left = Office.in(later, ENDS)
+                .flatMap(ended -> held.or(() -> Office.in(earlier, TAKES)).filter(ended::isThatOf))
                 .isPresent();
+        return left
+                || Office.in(later, TAKES)
+                        .flatMap(taken -> held.filter(taken::follows))
+                        .isPresent();
     }
 
     private static List<Pattern> all(String... ways) {

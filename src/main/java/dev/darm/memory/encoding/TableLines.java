@@ -18,8 +18,9 @@ final class TableLines {
     private static final Pattern VALUE = Pattern.compile(
             "[\\w.+-]++@[\\w-]++\\.[\\w.-]++|https?://\\S++|\\+\\d[\\d ()/-]{6,24}|-?\\d++[.,]\\d\\d ?(?:EUR|USD|GBP|CHF)");
 
-    private static final Pattern DAY =
-            Pattern.compile("(?iu)(?:\\S{1,12} ){0,3}(?:" + Change.DAYS + ")s?,?(?: \\S{1,8}){0,2}");
+    private static final Pattern NAMED_DAY =
+            Pattern.compile("(?iu)(?:(?:every|each|on|first|second|third|fourth|last|\\d{1,2}\\S{0,2}) ){0,2}(?:"
+                    + Change.DAYS + ")s?,?(?: \\S{1,8}){0,2}");
 
     private static final Pattern COLUMNS = Pattern.compile("(?i)colspan ?= ?[\"']?(\\d+)");
     private static final Pattern ROWS = Pattern.compile("(?i)rowspan ?= ?[\"']?(\\d+)");
@@ -114,12 +115,12 @@ final class TableLines {
         if (heads.size() != 2) return false;
         return !namesColumns(heads.subList(1, 2))
                 || !rows.isEmpty()
-                        && DAY.matcher(heads.getLast()).matches()
+                        && NAMED_DAY.matcher(heads.getLast()).matches()
                         && rows.stream()
                                 .limit(2)
                                 .map(PassageBlocks::cells)
                                 .allMatch(cells -> cells.size() == 2
-                                        && DAY.matcher(cells.getLast()).matches());
+                                        && NAMED_DAY.matcher(cells.getLast()).matches());
     }
 
     /** Adds a cell that has {@code attributes} as in HTML, of which {@code colspan} and {@code rowspan} count. */

@@ -36,6 +36,10 @@ public final class Topic {
     private static final Pattern SMALL_NAME = Pattern.compile(
             "(?i)(?:\\b(?:does|did|can)|^(?:what|who|where)(?:['\u2019]s| is| was)|^who \\p{L}{2,}+(?= \\S+$)) (\\p{L}++(?:[.-]?[\\p{L}\\p{N}])*+)");
 
+    /** A thing without an article that is all of a question: "when are pool sessions?". */
+    private static final Pattern BARE_THING = Pattern.compile(
+            "(?i:when|where|what time|how much)(?:['\u2019]s| is| are| was| were) ((?:\\p{Ll}++ ?){1,3})\\??");
+
     /** "What is its IP?" speaks of what the question before did. */
     private static final Pattern OWNED = Pattern.compile("\\b(?:its|their|his|her)(?: \\p{Lu}[\\p{L}\\p{N}-]*+){1,5}");
 
@@ -201,6 +205,12 @@ public final class Topic {
                     phrases(OWNED.matcher(OF_A_THING.matcher(before.get(i)).replaceFirst(""))
                             .replaceAll(""));
             if (!phrases.isEmpty()) return Optional.of(phrases.getFirst());
+            Matcher bare = BARE_THING.matcher(before.get(i).strip());
+            if (bare.matches()
+                    && Texts.words(bare.group(1)).stream()
+                            .noneMatch(word -> StopWords.isFunction(word) || StopWords.isGeneric(word))
+                    && !NO_NAME.matcher(bare.group(1)).matches())
+                return Optional.of(bare.group(1).strip());
             Optional<String> small = SMALL_NAME
                     .matcher(before.get(i))
                     .results()

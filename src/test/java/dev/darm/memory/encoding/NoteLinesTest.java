@@ -112,4 +112,42 @@ class NoteLinesTest {
         assertThat(ReadClaims.placed("Kiln.md", "# The old kiln\n\nThe lid stays shut.\n\n# Firing\n"))
                 .containsExactly("3 [The old kiln] The lid stays shut.");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The committee did not agree that\nTom Hill is the new treasurer",
+                "we do not think\nthe roof is safe to walk on",
+                "If the alarm goes off\nThe door is locked by the guard\nThe lift is kept on the ground floor",
+                "the deposit is paid back in full\nunless the flat is damaged",
+                "Members may bring guests\n    only on Sundays",
+                "Tom is allergic to\nPenicillin"
+            })
+    void aDenialOrAConditionStaysWithWhatItIsOn(String text) {
+        assertThat(ReadClaims.texts("a.txt", text)).containsExactly(text.replaceAll("\\s+", " "));
+    }
+
+    @Test
+    void eachNameHeadsItsOwnLines() {
+        assertThat(ReadClaims.texts(
+                        "a.txt", "Rita Vogel\nPhone: 0171 111\nTom Hill\nPhone: 0171 222\nEmail: tom@example.org\n"))
+                .containsExactly(
+                        "Rita Vogel: Phone: 0171 111", "Tom Hill: Phone: 0171 222", "Tom Hill: Email: tom@example.org");
+        assertThat(ReadClaims.texts("a.txt", "Rita Vogel\n\nPhone: 0171 111\n\nTom Hill\n\nPhone: 0171 222\n"))
+                .noneMatch(claim -> claim.contains("Rita") && claim.contains("222"));
+    }
+
+    @Test
+    void aLabelEndsAtARuleAndAQuestionWithItsReply() {
+        assertThat(ReadClaims.texts("a.txt", "Not allowed:\ndogs\nbikes\n-----\nprams\nfolding wheelchairs\n"))
+                .containsExactly("Not allowed: dogs; bikes", "prams; folding wheelchairs.");
+        assertThat(ReadClaims.texts("a.txt", "Is it heated?\nOnly in May\nAre dogs allowed?\nNever\n"))
+                .containsExactly("Is it heated: Only in May", "Are dogs allowed: Never");
+    }
+
+    @Test
+    void aCrossStaysWithItsLine() {
+        assertThat(ReadClaims.texts("diet.txt", "Peanuts\n\u274C\nMilk\n\u2705\n"))
+                .containsExactly("diet: Peanuts \u274C; Milk \u2705");
+    }
 }

@@ -27,6 +27,7 @@ class TopicTest {
             Which port does quillbase use?       | what about inkwell            | Which port does inkwell use?
             Where does Nora Falk live?           | And the boat?                 | And the boat?
             When does the Ald bridge open?       | And Sunday?                   | And Sunday?
+            when are pool sessions?              | where are they?               | where are pool sessions?
             Wer hat die Aldbrücke gebaut?        | Wie lang ist sie?             | Wie lang ist sie? (Aldbrücke)
             Wer hat die Aldbrücke gebaut?        | Wo gibt es das Boot?          | Wo gibt es das Boot?
             Qui a construit le pont Ald ?        | Quelle est sa longueur ?      | Quelle est sa longueur ? (le pont Ald)
