@@ -39,12 +39,12 @@ final class FedFiles {
      *
      * @param documents the URIs of what it gave; none when it was left out
      * @param acknowledged false where they were only sent: the nodes may have them, or not
-     * @param versions by URI, as the last receipts named them; nodes of older builds name none
+     * @param receipts by URI; none from nodes of older builds
      */
-    record Fed(Stamp stamp, List<String> documents, boolean acknowledged, Map<String, String> versions) {
+    record Fed(Stamp stamp, List<String> documents, boolean acknowledged, Map<String, LastReceipt> receipts) {
         Fed {
             documents = List.copyOf(documents);
-            versions = Map.copyOf(versions);
+            receipts = Map.copyOf(receipts);
         }
     }
 
@@ -125,7 +125,7 @@ final class FedFiles {
         for (Path path : gone) {
             Path now = byName.get(FedInput.lastingName(path));
             if (now == null || now.equals(path)) continue;
-            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents(), fed.acknowledged(), fed.versions())));
+            get(path).ifPresent(fed -> put(now, new Fed(UNREAD, fed.documents(), fed.acknowledged(), fed.receipts())));
             remove(path);
         }
     }
@@ -138,6 +138,12 @@ final class FedFiles {
     void remove(Path path) {
         known.remove(path);
         changes.put(path, Optional.empty());
+    }
+
+    /** Takes in what other commands have written. */
+    void refresh() {
+        if (changes.isEmpty()) known = read(file);
+        else save();
     }
 
     /** Writes what changed since the last time, on top of what others wrote meanwhile. */
@@ -166,7 +172,10 @@ final class FedFiles {
             entry.put("size", fed.stamp().size()).put("modified", fed.stamp().modified());
             if (!fed.acknowledged()) entry.put("acknowledged", false);
             fed.documents().forEach(entry.putArray("documents")::add);
-            new TreeMap<>(fed.versions()).forEach(entry.putObject("versions")::put);
+            ObjectNode receipts = entry.putObject("receipts");
+            new TreeMap<>(fed.receipts())
+                    .forEach((uri, last) ->
+                            receipts.putArray(uri).add(last.text()).add(last.version()));
         });
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.write(next, NodeApi.JSON.writeValueAsBytes(files));
@@ -182,16 +191,18 @@ final class FedFiles {
                 JsonNode fed = entry.getValue();
                 List<String> documents = new ArrayList<>();
                 fed.path("documents").forEach(uri -> documents.add(uri.asText()));
-                Map<String, String> versions = new HashMap<>();
-                fed.path("versions")
-                        .properties()
-                        .forEach(
-                                one -> versions.put(one.getKey(), one.getValue().asText()));
+                Map<String, LastReceipt> receipts = new HashMap<>();
+                for (Map.Entry<String, JsonNode> one : fed.path("receipts").properties())
+                    receipts.put(
+                            one.getKey(),
+                            new LastReceipt(
+                                    one.getValue().path(0).asText(),
+                                    one.getValue().path(1).asText()));
                 Stamp stamp = new Stamp(
                         fed.path("size").asLong(), fed.path("modified").asLong());
                 known.put(
                         Path.of(entry.getKey()),
-                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true), versions));
+                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true), receipts));
             }
             return known;
         } catch (IOException e) {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,7 +49,6 @@ final class Feeding {
     private final Optional<FedFiles> record;
     private final IntConsumer progress;
 
-    private final ArrayNode batch = NodeApi.JSON.createArrayNode();
     private final List<Sent> batched = new ArrayList<>();
     private final Map<FedInput, Optional<Fed>> read = new LinkedHashMap<>();
 
@@ -57,8 +58,8 @@ final class Feeding {
     /** Documents that the record has only because they were sent this time. */
     private final Set<String> firstSent = new HashSet<>();
 
-    /** The versions in the receipts for files that are not settled yet. */
-    private final Map<String, String> versions = new HashMap<>();
+    /** The receipts for files that are not settled yet; empty where one names no version. */
+    private final Map<String, Optional<LastReceipt>> receipts = new HashMap<>();
 
     private int batchBytes;
     private boolean onlyChanges;
@@ -75,10 +76,18 @@ final class Feeding {
     private final Map<String, String> leftOut = new LinkedHashMap<>();
     private final Map<String, String> warnings = new LinkedHashMap<>();
 
-    private record Sent(FedInput input, Text text, boolean withdrawal) {
+    private record Sent(FedInput input, Text text, boolean withdrawal, Optional<LastReceipt> last) {
 
         String uri() {
             return text.uri();
+        }
+
+        /** @param withLast whether to give the last version back; a file that the user names replaces what others have fed since */
+        ObjectNode entry(boolean withLast) {
+            ObjectNode entry = NodeApi.JSON.createObjectNode().put("uri", uri()).put("text", text.text());
+            text.format().ifPresent(format -> entry.put("format", format));
+            if (withLast) last.ifPresent(one -> entry.put("last", one.version()).put("overwrite", input.named()));
+            return entry;
         }
     }
 
@@ -109,9 +118,7 @@ final class Feeding {
         List<String> old = before.map(Fed::documents).orElse(List.of());
         Map<String, List<String>> oldByText = old.stream().collect(Collectors.groupingBy(Document::text));
         boolean trusted = onlyChanges && before.map(Fed::acknowledged).orElse(true);
-        Map<String, String> last = before.map(Fed::versions).orElse(Map.of());
-        // what was sent without an acknowledgement may be the version that the nodes have now
-        boolean overwrite = input.named() || !before.map(Fed::acknowledged).orElse(true);
+        Map<String, LastReceipt> last = before.map(Fed::receipts).orElse(Map.of());
         Set<String> documents = new LinkedHashSet<>();
         try {
             reading.read(
@@ -120,10 +127,7 @@ final class Feeding {
                         @Override
                         public void take(Text text) {
                             documents.add(text.uri());
-                            ObjectNode entry = entry(text);
-                            if (last.containsKey(text.uri()))
-                                entry.put("last", last.get(text.uri())).put("overwrite", overwrite);
-                            add(new Sent(input, text, false), entry);
+                            add(new Sent(input, text, false, Optional.ofNullable(last.get(text.uri()))));
                         }
 
                         @Override
@@ -162,8 +166,7 @@ final class Feeding {
     }
 
     private void withdraw(FedInput input, String uri) {
-        Text nothing = new Text(uri, Optional.of("text"), "");
-        add(new Sent(input, nothing, true), entry(nothing));
+        add(new Sent(input, new Text(uri, Optional.of("text"), ""), true, Optional.empty()));
     }
 
     private static Optional<Stamp> stamp(FedInput input) {
@@ -175,15 +178,7 @@ final class Feeding {
         }
     }
 
-    private static ObjectNode entry(Text text) {
-        ObjectNode entry =
-                NodeApi.JSON.createObjectNode().put("uri", text.uri()).put("text", text.text());
-        text.format().ifPresent(format -> entry.put("format", format));
-        return entry;
-    }
-
-    private void add(Sent document, ObjectNode entry) {
-        batch.add(entry);
+    private void add(Sent document) {
         batched.add(document);
         batchBytes += document.text().text().length();
         if (batchBytes >= MAX_REQUEST_BYTES || batched.size() >= MAX_REQUEST_DOCUMENTS) sendBatch();
@@ -198,33 +193,45 @@ final class Feeding {
     private void sendBatch() {
         if (!batched.isEmpty()) {
             record.ifPresent(this::noteAsSent);
-            ObjectNode body = NodeApi.JSON.createObjectNode();
-            body.set("documents", batch);
-            JsonNode results = api.post("/darm/ingest", body, TIMEOUT).path("results");
-            for (int i = 0; i < batched.size(); i++) settle(batched.get(i), results.path(i));
-            batch.removeAll();
+            List<Sent> again = new ArrayList<>();
+            JsonNode results = post(batched, true);
+            for (int i = 0; i < batched.size(); i++) {
+                // a node of an older build
+                if (results.path(i).path("reason").asText().startsWith("unknown field 'last'"))
+                    again.add(batched.get(i));
+                else settle(batched.get(i), results.path(i));
+            }
+            if (!again.isEmpty()) results = post(again, false);
+            for (int i = 0; i < again.size(); i++) settle(again.get(i), results.path(i));
             batched.clear();
             batchBytes = 0;
         }
         settleFiles();
     }
 
+    private JsonNode post(List<Sent> documents, boolean withLast) {
+        ObjectNode body = NodeApi.JSON.createObjectNode();
+        ArrayNode entries = body.putArray("documents");
+        documents.forEach(document -> entries.add(document.entry(withLast)));
+        return api.post("/darm/ingest", body, TIMEOUT).path("results");
+    }
+
     /** So a file that is deleted before its acknowledgement is withdrawn all the same. */
     private void noteAsSent(FedFiles files) {
-        Map<FedInput, Set<String>> byFile = new HashMap<>();
-        for (Sent document : batched) {
-            if (document.withdrawal() || document.input().standard()) continue;
-            Set<String> known = byFile.computeIfAbsent(
-                    document.input(),
-                    input -> new LinkedHashSet<>(
-                            files.get(input.path()).map(Fed::documents).orElse(List.of())));
-            if (known.add(document.uri())) firstSent.add(document.uri());
-        }
-        byFile.forEach((input, documents) -> {
-            Map<String, String> last =
-                    files.get(input.path()).map(Fed::versions).orElse(Map.of());
-            Stamp stamp = stamp(input).orElse(FedFiles.UNREAD);
-            files.put(input.path(), new Fed(stamp, List.copyOf(documents), files.has(input.path(), stamp), last));
+        Map<FedInput, List<Sent>> byFile = batched.stream()
+                .filter(document -> !document.withdrawal() && !document.input().standard())
+                .collect(Collectors.groupingBy(Sent::input));
+        byFile.forEach((input, sent) -> {
+            Optional<Fed> before = files.get(input.path());
+            Set<String> known = new LinkedHashSet<>(before.map(Fed::documents).orElse(List.of()));
+            Map<String, LastReceipt> last =
+                    new HashMap<>(before.map(Fed::receipts).orElse(Map.of()));
+            for (Sent document : sent) {
+                if (known.add(document.uri())) firstSent.add(document.uri());
+                last.computeIfPresent(
+                        document.uri(), (_, one) -> one.sending(document.text().text(), Instant.now()));
+            }
+            files.put(input.path(), new Fed(stamp(input).orElse(FedFiles.UNREAD), List.copyOf(known), false, last));
         });
         files.save();
     }
@@ -243,10 +250,9 @@ final class Feeding {
     private void settle(Sent document, JsonNode result) {
         String reason = result.path("reason").asText("");
         FedInput input = document.input();
-        if (result.hasNonNull("version"))
-            versions.put(document.uri(), result.get("version").asText());
         switch (result.path("status").asText("").toUpperCase(Locale.ROOT)) {
             case "ACCEPTED" -> {
+                keep(document, result);
                 (document.withdrawal() ? withdrawn : accepted).add(document.uri());
                 if (!document.withdrawal()) taken.accept(document.text());
                 if (result.hasNonNull("warning"))
@@ -254,6 +260,7 @@ final class Feeding {
                 readInPart(input, reason);
             }
             case "UNCHANGED" -> {
+                keep(document, result);
                 if (!document.withdrawal()) unchanged++;
                 readInPart(input, reason);
             }
@@ -271,6 +278,14 @@ final class Feeding {
                 if (input.named()) namedButSkipped++;
             }
         }
+    }
+
+    private void keep(Sent document, JsonNode receipt) {
+        if (document.withdrawal()) return;
+        receipts.put(
+                document.uri(),
+                Optional.ofNullable(receipt.get("version"))
+                        .map(version -> LastReceipt.of(document.text().text(), version.asText())));
     }
 
     private void readInPart(FedInput input, String reason) {
@@ -297,11 +312,12 @@ final class Feeding {
         List<String> documents = fed.documents().stream()
                 .filter(uri -> !neverTaken.contains(uri))
                 .toList();
-        Map<String, String> now = new HashMap<>();
+        Map<String, LastReceipt> now = new HashMap<>();
         for (String uri : documents)
-            Optional.ofNullable(versions.remove(uri))
-                    .or(() -> Optional.ofNullable(fed.versions().get(uri)))
-                    .ifPresent(version -> now.put(uri, version));
+            Objects.requireNonNullElse(
+                            receipts.remove(uri),
+                            Optional.ofNullable(fed.receipts().get(uri)))
+                    .ifPresent(last -> now.put(uri, last));
         return new Fed(fed.stamp(), documents, true, now);
     }
 

@@ -140,6 +140,7 @@ final class FolderWatch {
 
     /** Returns why the nodes did not take all of it. */
     private Optional<String> pass(List<Path> settled, long nowMillis) {
+        record.refresh();
         Feeding feeding = new Feeding(api, reading, Optional.of(record), done -> {}).onlyChanges();
         List<Path> passed = new ArrayList<>();
         try {

@@ -143,6 +143,21 @@ class IngestCommandTest {
 
             assertThat(stale.out()).contains("1 skipped", "another was fed and stays; name this file");
             assertThat(sent).containsExactly(" false", "v1 false", "v1 false", "v1 true");
+
+            // an edit without a receipt, which is then taken back at a node of an older build
+            sent.clear();
+            Files.writeString(file, "two");
+            node.says("/darm/ingest", 200, "{\"results\": [{\"status\": \"FAILED\", \"reason\": \"no copy\"}]}")
+                    .darm("ingest", notes.toString());
+            Files.writeString(file, "one");
+            node.says(
+                            "/darm/ingest",
+                            200,
+                            "{\"results\": [{\"status\": \"SKIPPED\", \"reason\": \"unknown field 'last'\"}]}")
+                    .darm("ingest", notes.toString());
+
+            assertThat(sent).hasSize(3).startsWith("v1 false").endsWith(" false");
+            assertThat(sent.get(1)).startsWith("0000000000000000@");
         } finally {
             System.clearProperty("darm.state");
         }

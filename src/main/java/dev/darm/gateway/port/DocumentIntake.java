@@ -12,6 +12,7 @@ import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.library.LibraryMessage;
+import dev.darm.memory.library.LibraryMessage.Predecessor;
 import dev.darm.metrics.Meter;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
@@ -69,11 +70,7 @@ final class DocumentIntake {
         return switch (reading) {
             case DocumentReader.Unreadable(String reason) ->
                 CompletableFuture.completedFuture(Receipt.skipped(feed.uri(), reason));
-            case DocumentReader.Readable readable ->
-                editedSince(feed, readable.parts())
-                        .thenCompose(edit -> edit.isPresent()
-                                ? CompletableFuture.completedFuture(Receipt.outdated(feed.uri(), edit.get()))
-                                : keep(feed, readable));
+            case DocumentReader.Readable readable -> take(feed, readable);
         };
     }
 
@@ -85,23 +82,29 @@ final class DocumentIntake {
         };
     }
 
-    /** When somebody else fed another version, where {@code feed} is still the one that was fed before that. A withdrawal is no such edit. */
-    private CompletionStage<Optional<Instant>> editedSince(Feed feed, List<Document> read) {
-        CompletionStage<Optional<Instant>> edit = CompletableFuture.completedFuture(Optional.empty());
-        Optional<FedVersion> last = feed.last().filter(version -> !feed.overwrite() && version.is(read));
-        if (last.isEmpty()) return edit;
-        for (int i = 0; i < read.size(); i++) {
-            String uri = read.get(i).uri();
-            PartVersion fed = last.get().parts().get(i);
-            edit = edit.thenCompose(found -> found.isPresent()
-                    ? CompletableFuture.completedFuture(found)
-                    : current(uri).thenApply(current -> current.content()
-                            .filter(content -> !fed.is(content)
-                                    && !content.equals(nothing(uri).content()))
-                            .flatMap(content -> current.at())
-                            .filter(fed.at()::isBefore)));
-        }
-        return edit;
+    private CompletionStage<Receipt> take(Feed feed, DocumentReader.Readable reading) {
+        Optional<FedVersion> same = feed.last().filter(last -> !feed.overwrite() && last.is(reading.parts()));
+        if (same.isEmpty()) return keep(feed, reading, false);
+        return editedSince(feed.uri(), same.get().parts(), 0)
+                .thenCompose(edit -> edit.isPresent()
+                        ? CompletableFuture.completedFuture(Receipt.outdated(feed.uri(), edit.get()))
+                        : keep(feed, reading, true));
+    }
+
+    /** When somebody else replaced a part of a document that was {@code fed}, from that with {@code index} on, or added one. A withdrawal is no such edit. */
+    private CompletionStage<Optional<Instant>> editedSince(String uri, List<PartVersion> fed, int index) {
+        String part = Document.part(uri, index + 1);
+        PartVersion last = fed.get(Math.min(index, fed.size() - 1));
+        return current(part).thenCompose(current -> {
+            Optional<Instant> edit = current.content()
+                    .filter(content ->
+                            !last.is(content) && !content.equals(nothing(part).content()))
+                    .flatMap(content -> current.at())
+                    .filter(last.at()::isBefore);
+            return edit.isPresent() || index == fed.size()
+                    ? CompletableFuture.completedFuture(edit)
+                    : editedSince(uri, fed, index + 1);
+        });
     }
 
     private CompletionStage<Library.Current> current(String uri) {
@@ -109,23 +112,24 @@ final class DocumentIntake {
                 library, ref -> new Library.CurrentVersion(uri, ref), settings.lookTimeout(), system.scheduler());
     }
 
-    private CompletionStage<LibraryMessage.FeedReply> hand(Document part, Optional<Instant> after) {
+    private CompletionStage<LibraryMessage.FeedReply> hand(Document part, Optional<Predecessor> last) {
         return AskPattern.<Library.Command, LibraryMessage.FeedReply>ask(
-                library, ref -> new Library.Feed(part, after, ref), settings.ingestTimeout(), system.scheduler());
+                library, ref -> new Library.Feed(part, last, ref), settings.ingestTimeout(), system.scheduler());
     }
 
     private Document nothing(String uri) {
         return new Document(uri, world.now(), List.of());
     }
 
-    private CompletionStage<Receipt> keep(Feed feed, DocumentReader.Readable reading) {
+    /** @param asItWas whether it is the version that its feeder fed last */
+    private CompletionStage<Receipt> keep(Feed feed, DocumentReader.Readable reading, boolean asItWas) {
         long fed = world.nanoTime();
         String uri = feed.uri();
         List<Document> parts = reading.parts();
         CompletionStage<List<LibraryMessage.FeedReply>> replies = CompletableFuture.completedFuture(List.of());
         for (Document part : parts)
             replies = replies.thenCompose(
-                    before -> hand(part, feed.last().flatMap(last -> last.replacedBy(before.size(), part)))
+                    before -> hand(part, feed.last().flatMap(last -> last.before(before.size(), part, asItWas)))
                             .thenApply(reply -> {
                                 List<LibraryMessage.FeedReply> all = new ArrayList<>(before);
                                 all.add(reply);

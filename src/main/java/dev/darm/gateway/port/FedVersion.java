@@ -2,6 +2,7 @@ package dev.darm.gateway.port;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.library.LibraryMessage.Predecessor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 public record FedVersion(List<PartVersion> parts) {
 
     private static final int DIGITS = 16;
+    private static final String UNKNOWN = "0".repeat(DIGITS);
     private static final Pattern PART = Pattern.compile("([0-9a-f]{" + DIGITS + "})@(\\d{1,12})\\.(\\d{1,9})");
 
     /**
@@ -43,6 +45,11 @@ public record FedVersion(List<PartVersion> parts) {
         parts = List.copyOf(parts);
     }
 
+    /** The version of a text that was sent at {@code sent} and got no receipt: it is that of no document. */
+    public static FedVersion unknown(Instant sent) {
+        return new FedVersion(List.of(new PartVersion(UNKNOWN, sent)));
+    }
+
     /** The version that {@link #toString} gave {@code text} for; empty for any other text. */
     public static Optional<FedVersion> parse(String text) {
         List<PartVersion> parts = new ArrayList<>();
@@ -63,11 +70,17 @@ public record FedVersion(List<PartVersion> parts) {
                         .allMatch(i -> parts.get(i).is(others.get(i).content()));
     }
 
-    /** When the version was taken in that {@code part} replaces as the one of {@code index}, from 0 on; empty where it replaces none. */
-    Optional<Instant> replacedBy(int index, Document part) {
-        return index < parts.size() && !parts.get(index).is(part.content())
-                ? Optional.of(parts.get(index).at())
-                : Optional.empty();
+    /**
+     * This version of the part with {@code index}, from 0 on, as the library is to know it when it is fed {@code part}.
+     *
+     * @param asItWas whether the whole document is fed as this version again, and is to replace nothing newer
+     */
+    Optional<Predecessor> before(int index, Document part, boolean asItWas) {
+        if (parts.getFirst().content().equals(UNKNOWN))
+            return Optional.of(new Predecessor(parts.getFirst().at(), false));
+        if (index >= parts.size()) return Optional.empty();
+        PartVersion last = parts.get(index);
+        return Optional.of(new Predecessor(last.at(), asItWas)).filter(_ -> asItWas || !last.is(part.content()));
     }
 
     @Override

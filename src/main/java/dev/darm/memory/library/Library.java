@@ -32,6 +32,7 @@ import dev.darm.memory.library.LibraryMessage.Found;
 import dev.darm.memory.library.LibraryMessage.Here;
 import dev.darm.memory.library.LibraryMessage.Located;
 import dev.darm.memory.library.LibraryMessage.Place;
+import dev.darm.memory.library.LibraryMessage.Predecessor;
 import dev.darm.memory.library.LibraryMessage.Study;
 import dev.darm.world.EnergyUse;
 import dev.darm.world.Unlikely;
@@ -67,12 +68,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     public sealed interface Command {}
 
-    /**
-     * Takes a document in; answered once it is durable on two nodes, or on this one when it is alone.
-     *
-     * @param after when another version was taken in, which this one replaces and of which this node may not have heard
-     */
-    public record Feed(Document document, Optional<Instant> after, ActorRef<FeedReply> replyTo) implements Command {
+    /** Takes a document in; answered once it is durable on two nodes, or on this one when it is alone. */
+    public record Feed(Document document, Optional<Predecessor> last, ActorRef<FeedReply> replyTo) implements Command {
 
         public Feed(Document document, ActorRef<FeedReply> replyTo) {
             this(document, Optional.empty(), replyTo);
@@ -268,9 +265,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Feed(Document document, Optional<Instant> after, ActorRef<FeedReply> replyTo) -> {
+            case Feed(Document document, Optional<Predecessor> last, ActorRef<FeedReply> replyTo) -> {
                 emptied.fed(document, world.elapsed());
-                tell(new LibraryMessage.Feed(document, after, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
+                tell(new LibraryMessage.Feed(document, last, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
             }
             case FetchPassage(Hash passage, ActorRef<Found> replyTo) ->
                 tell(new LibraryMessage.WantPassage(passage, shell.ticket(reply -> replyTo.tell(found(reply)))));

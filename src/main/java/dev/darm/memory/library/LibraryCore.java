@@ -22,6 +22,7 @@ import dev.darm.memory.library.LibraryMessage.Located;
 import dev.darm.memory.library.LibraryMessage.Outcome;
 import dev.darm.memory.library.LibraryMessage.Overdue;
 import dev.darm.memory.library.LibraryMessage.Place;
+import dev.darm.memory.library.LibraryMessage.Predecessor;
 import dev.darm.memory.library.LibraryMessage.Review;
 import dev.darm.memory.library.LibraryMessage.Sparing;
 import dev.darm.memory.library.LibraryMessage.Study;
@@ -239,14 +240,13 @@ public final class LibraryCore {
     private void onFeed(Feed feed, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Hash content = feed.document().content();
         Optional<Entry> known = current.find(feed.document().uri());
+        Optional<Predecessor> unheard = feed.last()
+                .filter(last ->
+                        known.map(entry -> entry.at().isBefore(last.at())).orElse(true));
+        // a revert is a change, though this node knows nothing of what lay between
         boolean unchanged = current.isUnchanged(feed.document().uri(), content, now)
-                // or it is a revert, and this node has not heard of what lay between
-                && feed.after().filter(known.orElseThrow().at()::isBefore).isEmpty();
-        // A version fed again after a newer one is current again: it needs a later time than the one it replaces.
-        Instant at = known.map(Entry::at)
-                .filter(before -> unchanged || !now.isAfter(before))
-                .map(before -> unchanged ? before : before.plusMillis(1))
-                .orElse(now);
+                && unheard.map(Predecessor::same).orElse(true);
+        Instant at = unchanged ? known.orElseThrow().at() : timeOf(known, unheard, now);
         Version version = versions.get(content);
         // who told of it may have died before there was a second copy
         boolean mayBeLost = unchanged && version == null && !current.isKept(known.orElseThrow(), inReach);
@@ -277,6 +277,16 @@ public final class LibraryCore {
         if (replicas.isEmpty()) acknowledge(content, 1, out);
         else ask(new Request(content, true, replicas, Optional.of(document), -1), out);
         out.send(self, new Review());
+    }
+
+    /** A version that is only news here keeps its time, or it would replace newer ones. Any other needs a later time than the one that it replaces. */
+    private static Instant timeOf(Optional<Entry> known, Optional<Predecessor> unheard, Instant now) {
+        return unheard.filter(last -> last.same() && last.at().isBefore(now))
+                .map(Predecessor::at)
+                .or(() -> known.map(Entry::at)
+                        .filter(before -> !now.isAfter(before))
+                        .map(before -> before.plusMillis(1)))
+                .orElse(now);
     }
 
     private void acknowledge(Hash content, int copies, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {

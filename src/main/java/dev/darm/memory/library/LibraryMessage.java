@@ -17,7 +17,15 @@ public sealed interface LibraryMessage {
     // ---- told by this node
 
     /** Take a document in, as {@link Library.Feed} asks. Answered by {@link FeedReply}. */
-    record Feed(Document document, Optional<Instant> after, long ticket) implements LibraryMessage {}
+    record Feed(Document document, Optional<Predecessor> last, long ticket) implements LibraryMessage {}
+
+    /**
+     * The version that a feeder fed last, of which this node may not have heard.
+     *
+     * @param at when that was taken in
+     * @param same whether it is the one that is fed now
+     */
+    record Predecessor(Instant at, boolean same) {}
 
     /** A passage by its hash, from here or from another node. Answered by {@link Found}. */
     record WantPassage(Hash passage, long ticket) implements LibraryMessage {}

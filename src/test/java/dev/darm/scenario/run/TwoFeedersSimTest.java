@@ -8,6 +8,7 @@ import dev.darm.gateway.port.FedVersion;
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Outcome;
 import dev.darm.gateway.port.GatewayPort.Receipt;
+import dev.darm.gateway.port.GatewayPort.Tier;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,6 +79,31 @@ class TwoFeedersSimTest {
             pass(fleet, 150);
 
             holds(fleet, "oboe", "canoe");
+        });
+    }
+
+    @Test
+    void aStaleCopyAtANodeThatHasNotHeardOfItReplacesNothingNewer() {
+        FourNodes.run(fleet -> {
+            List<String> others = List.of("n1", "n2", "n3");
+            fleet.node("n4").crash();
+            pass(fleet, 30);
+            Receipt first = FourNodes.feed(fleet, "n1", "a.md", OBOE);
+            pass(fleet, 15);
+            FourNodes.feed(fleet, "n1", "a.md", CANOE);
+            pass(fleet, 60);
+            others.forEach(name -> fleet.node(name).crash());
+            ComingBackSimTest.start(fleet, "n4");
+            pass(fleet, 70);
+
+            assertThat(feed(fleet, "n4", "a.md", OBOE, first, false).version()).isEqualTo(first.version());
+            others.forEach(name -> ComingBackSimTest.start(fleet, name));
+            pass(fleet, 150);
+
+            for (String node : List.of("n1", "n4")) {
+                assertThat(recall(fleet, node, "canoe")).hasSize(1);
+                assertThat(recall(fleet, node, "oboe")).noneMatch(one -> one.tier() == Tier.LTM);
+            }
         });
     }
 
