@@ -2,14 +2,15 @@ package dev.darm.agent;
 
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
-import dev.darm.memory.recall.Question;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The ways in which an English claim has nearly all words of a question, and is on somebody or something else: a relative, a sister model, a namesake, or the same two the other way
@@ -20,13 +21,18 @@ final class MixUps {
     /** Words for one relative or pet, a group each. */
     private static final List<List<String>> RELATIVES = Pattern.compile(", ")
             .splitAsStream(
-                    "mother mum mom, father dad, sister, brother, son, daughter, wife, husband, partner, friend, boss, colleague, neighbour neighbor, uncle, aunt, cousin"
+                    "mother mum mom, father dad, sister, brother, son, daughter, wife partner, husband partner, friend, boss, colleague, neighbour neighbor, uncle, aunt, cousin"
                             + ", grandmother grandma, grandfather grandpa, customer, dog, cat")
             .map(MixUps::words)
             .toList();
 
-    private static final Set<String> VARIANTS =
-            Set.of("pro", "mini", "max", "plus", "lite", "air", "ultra", "slim", "xl", "se");
+    private static final Set<String> PARENTS = Set.of("mum", "mom", "dad", "grandma", "grandpa");
+
+    /** A model, and the word for its variant where it has one. */
+    private static final Pattern MODEL = Pattern.compile(
+            "(?<![\\p{L}\\p{N}])(\\p{L}*+\\d[\\p{L}\\p{N}]*+)( (?:Pro|Mini|Max|Plus|Lite|Air|Ultra|Slim|XL|SE)\\b)?");
+
+    private static final Pattern ASKED_MODEL = Pattern.compile(MODEL.pattern(), Pattern.CASE_INSENSITIVE);
 
     private static final Set<String> AUXILIARIES =
             Set.of("is", "are", "was", "were", "has", "have", "had", "s", "he", "she");
@@ -48,7 +54,11 @@ final class MixUps {
             Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
     private static final Pattern FULL_NAME = Pattern.compile("(?<=[\\p{Ll}?] )(\\p{Lu}\\p{Ll}++) (\\p{Lu}\\p{Ll}++)");
 
+    /** In words. */
     private static final int LONGEST_SUBJECT = 3;
+
+    /** In characters: a longer question has too many names for these rules. */
+    private static final int LONGEST_QUESTION = 200;
 
     private final String question;
     private final List<String> asked;
@@ -62,13 +72,14 @@ final class MixUps {
 
     /** Whether {@code candidate} is such a claim. */
     boolean has(Candidate candidate) {
+        if (question.length() > LONGEST_QUESTION) return false;
         String text = candidate.claim().text();
         List<String> said = words(text);
         return isOfARelative(text)
-                || isOfAVariant(said)
+                || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
-                || isTheOtherWayRound(said);
+                || isTheOtherWayRound(said, text);
     }
 
     /** "My sister is allergic to nuts" does not say what I am allergic to, nor my daughter. That my neighbour sells eggs does tell where I get some. */
@@ -77,8 +88,12 @@ final class MixUps {
         if (!own.matches()) return false;
         List<String> said = words(claim.replaceAll("(?<=\\p{Ll} )\\p{Lu}\\p{Ll}++(?=[ :])", ""));
         int at = !said.isEmpty() && ARTICLES.contains(said.getFirst()) ? 1 : 0;
-        if (at == said.size()) return false;
+        if (at + 1 >= said.size()) return false;
         String who = said.get(at);
+        // "Dog insurance" is on no dog
+        if (!said.getFirst().equals("my")
+                && !PARENTS.contains(who)
+                && !said.get(at + 1).equals("s")) return false;
         if (RELATIVES.stream().noneMatch(group -> group.contains(who) && Collections.disjoint(group, asked)))
             return false;
         List<String> told = said.stream()
@@ -95,25 +110,26 @@ final class MixUps {
     }
 
     /** "The X200 Pro" for "the X200" or the other way, where memory knows both. */
-    private boolean isOfAVariant(List<String> said) {
-        for (int at = 0; at < asked.size(); at++) {
-            String model = asked.get(at);
-            if (!Question.hasDigit(model) || !said.contains(model)) continue;
-            String variant = variant(asked, at);
-            if (!has(said, model, variant)
-                    && candidates.stream().anyMatch(one -> has(words(one.claim().text()), model, variant))) return true;
-        }
-        return false;
+    private boolean isOfAVariant(String claim) {
+        Set<String> named = models(MODEL, claim);
+        Set<String> numbers = named.stream().map(MixUps::number).collect(Collectors.toSet());
+        Set<String> others = models(ASKED_MODEL, question);
+        others.removeIf(model -> named.contains(model) || !numbers.contains(number(model)));
+        return !others.isEmpty()
+                && candidates.stream()
+                        .anyMatch(one -> !Collections.disjoint(
+                                others, models(MODEL, one.claim().text())));
     }
 
-    private static boolean has(List<String> words, String model, String variant) {
-        for (int at = 0; at < words.size(); at++)
-            if (words.get(at).equals(model) && variant(words, at).equals(variant)) return true;
-        return false;
+    private static Set<String> models(Pattern model, String text) {
+        return model.matcher(text)
+                .results()
+                .map(one -> one.group().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private static String variant(List<String> words, int model) {
-        return model + 1 < words.size() && VARIANTS.contains(words.get(model + 1)) ? words.get(model + 1) : "";
+    private static String number(String model) {
+        return model.split(" ", 2)[0];
     }
 
     /** "The Norbank savings account" for "the Norbank checking account", where memory knows both. Without the name before them the two words may mean the same. */
@@ -124,6 +140,7 @@ final class MixUps {
             if (begins < 0
                     || begins + 2 >= said.size()
                     || !said.get(begins + 2).equals(thing.getLast())
+                    || !isAName(thing.getFirst(), candidate.claim().text())
                     || Terms.informative(String.join(" ", thing) + " " + said.get(begins + 1))
                                     .size()
                             < 4
@@ -157,9 +174,9 @@ final class MixUps {
     }
 
     /** "Tilda reports to Bruno" says neither who reports to Tilda, nor to whom Bruno does. */
-    private boolean isTheOtherWayRound(List<String> said) {
+    private boolean isTheOtherWayRound(List<String> said, String claim) {
         Matcher does = DOES.matcher(question);
-        if (does.matches()) return isObject(bare(words(does.group(1))), said);
+        if (does.matches()) return isObject(bare(words(does.group(1))), said, claim);
         Matcher whose = WHOSE.matcher(question);
         if (whose.matches()) {
             List<String> owner = words(whose.group(1));
@@ -171,18 +188,21 @@ final class MixUps {
         return who.matches() && isSubject(words(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
     }
 
-    /** Whether the subject with which {@code clause} begins stands only behind its verb in {@code said}. */
-    private static boolean isObject(List<String> clause, List<String> said) {
+    /**
+     * Whether the subject with which {@code clause} begins stands only behind its verb in {@code said}: behind a preposition, or as one of two names. "We close the shop at 6" does
+     * tell when the shop closes.
+     */
+    private static boolean isObject(List<String> clause, List<String> said, String claim) {
         for (int end = 1; end <= Math.min(LONGEST_SUBJECT, clause.size() - 1); end++) {
             List<String> subject = clause.subList(0, end);
             int verb = verb(said, clause.get(end));
-            if (verb < 1 || Collections.indexOfSubList(said, subject) < verb) continue;
-            List<String> behind = said.stream()
-                    .skip(verb + 1L)
-                    .dropWhile(PREPOSITIONS::contains)
-                    .toList();
-            if (Collections.indexOfSubList(bare(behind), subject) == 0
-                    && !Terms.informative(String.join(" ", subject)).isEmpty()) return true;
+            if (verb < 1 || verb + 1 == said.size() || Collections.indexOfSubList(said, subject) < verb) continue;
+            boolean tied = PREPOSITIONS.contains(said.get(verb + 1));
+            List<String> behind = bare(said.subList(verb + (tied ? 2 : 1), said.size()));
+            if (Collections.indexOfSubList(behind, subject) == 0
+                    && (tied
+                            ? !Terms.informative(String.join(" ", subject)).isEmpty()
+                            : isAName(subject.getFirst(), claim) && isAName(said.get(verb - 1), claim))) return true;
         }
         return false;
     }
@@ -193,7 +213,11 @@ final class MixUps {
         int at = Collections.indexOfSubList(said, object);
         if (verb < 1 || verb + 1 == said.size() || at < 0 || at != Collections.lastIndexOfSubList(said, object))
             return false;
-        return said.get(verb + 1).equals("by") ? at == verb + 2 : at + object.size() == verb;
+        String form = said.get(verb);
+        String next = said.get(verb + 1);
+        // "the payroll manager is", "the outage causes were"
+        if (!form.equals(asked) && !form.endsWith("ed") || AUXILIARIES.contains(next)) return false;
+        return next.equals("by") ? at == verb + 2 : at + object.size() == verb;
     }
 
     /** The only place of that verb in any of its forms; -1 where there is none, or where it holds both ways. */
@@ -202,6 +226,12 @@ final class MixUps {
         if (stem.isEmpty() || BOTH_WAYS.containsAll(stem)) return -1;
         List<String> forms = said.stream().filter(word -> areAlike(word, verb)).toList();
         return forms.size() == 1 ? said.indexOf(forms.getFirst()) : -1;
+    }
+
+    /** Whether {@code claim} writes {@code word} with a capital. */
+    private static boolean isAName(String word, String claim) {
+        return claim.contains(Character.toUpperCase(word.charAt(0)) + word.substring(1))
+                && !Terms.informative(word).isEmpty();
     }
 
     private static boolean areAlike(String one, String other) {

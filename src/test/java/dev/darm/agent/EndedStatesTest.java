@@ -83,6 +83,8 @@ class EndedStatesTest {
             Which port does the server use?    | The server uses port 443.          | The test server uses port 8080, not 443.
             What is Vera allergic to?          | Vera is allergic to penicillin.    | Vera is allergic to nuts, not just penicillin.
             Who is the treasurer?              | The treasurer is Ada Brandt.       | Ben Falk was elected treasurer in 2009.
+            Who manages the budget?            | Olga manages the budget.           | Olga handed the budget to the auditor for review.
+            Is Timo allergic to shellfish?     | Timo is allergic to peanuts and shellfish. | Timo is allergic to walnuts, not peanuts.
             Who is the coach?                  | The coach is Ada Brandt.           | Ben Falk was appointed coach at Leeds.
             """)
     void whatIsTrueBesideAStateDoesNotEndIt(String question, String before, String now) throws IOException {
@@ -131,6 +133,11 @@ class EndedStatesTest {
     @CsvSource(delimiter = '|', textBlock = """
             Which town does Robert Lang live in?      | Rob Lang lives in the town of Celle. | Robert Lang repairs clocks.
             When does the shop open?                  | We open the shop at 8.         | The till is new.
+            Who manages payroll?                      | The payroll manager is Dana Weiss. | The till is new.
+            What time does the shop close on Saturdays? | We close the shop at 6 pm on Saturdays. | The till is new.
+            What is the range of the Deco M5?         | The Deco M5 max range is 100 metres. | The Deco M5 is a router.
+            Who is the editor?                        | The editor is Ada Brandt.      | Tom Vik became editor after the war.
+            What is the alarm PIN?                    | The alarm PIN is 9021.         | I got the alarm PIN wrong, so the siren went off.
             Who did Ada marry?                        | Bruno married Ada in Celle.    | The till is new.
             """)
     void anotherFormOfANameOrASentenceStillAnswers(String question, String said, String beside) throws IOException {

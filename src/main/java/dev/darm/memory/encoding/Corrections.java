@@ -25,9 +25,10 @@ final class Corrections {
     private static final Pattern OLD_FIRST = Pattern.compile(
             LABEL + "(?<said>[^?]{1,200}?) not (?!only |just )(?<old>(?:[^\\s?]++ ){1,4}?)but (?<new>" + VALUE + ")");
 
-    private static final Pattern WRONG = Pattern.compile(
-            LABEL
-                    + "(?:I got (?<got>[^?]{1,60}?) wrong(?:[:,;] .*+)?|(?<thing>[^?]{1,60}?) was (?:wrong|incorrect|a mistake|a typo)(?:[:,;] .*+)?)\\W*");
+    /** With the old value or the new one: "I got the code wrong" alone may be a slip of the hand. */
+    private static final Pattern WRONG = Pattern.compile(LABEL
+            + "(?=.*\\d)(?:I got (?<got>[^?]{1,60}?) wrong|(?<thing>[^?]{1,60}?) was (?:wrong|incorrect|a mistake|a typo))(?:[:,;] it(?:['\u2019]s| is) "
+            + VALUE + ")?\\W*");
 
     /** A denial that says that it puts something right; one that does not is a contradiction. */
     private static final Pattern DENIED =
@@ -74,7 +75,8 @@ final class Corrections {
             List<String> rest =
                     earlier.stream().filter(term -> !old.contains(term)).toList();
             if (rest.isEmpty() || !earlier.containsAll(old)) return false;
-            return beginsAs(rest) || Collections.indexOfSubList(earlier, old) == 0 && endsAs(rest);
+            boolean last = Collections.lastIndexOfSubList(earlier, old) == rest.size();
+            return last && beginsAs(rest) || Collections.indexOfSubList(earlier, old) == 0 && endsAs(rest);
         }
 
         /** With all of it and then the value; or with half of it, where a value of one word is all that is new. */

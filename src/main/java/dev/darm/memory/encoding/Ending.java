@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +34,9 @@ public final class Ending {
     private static final Pattern LIKES = Pattern.compile(WHO + "(?:loves?|likes?|enjoys?) (.++)");
     private static final Pattern DISLIKES = Pattern.compile(WHO + "(?:hates?|dislikes?) (.++)");
 
+    private static final Pattern PASSED_ON = Pattern.compile(
+            WHO + "(?:(?:sold|transferred) (?<sold>.+?)|handed (?:over (?<after>.+?)|(?<before>.+?) over)) to .++");
+
     /** The ways to tell that an {@code old} thing gave way to a {@code new} one; the last of the two runs on to the end of the sentence. */
     private static final List<Pattern> REPLACED = Stream.of(
                     ".*?\\b(?:replaced|swapped) (?<old>.+?) (?:with|by|for) (?<new>.++)",
@@ -40,19 +44,17 @@ public final class Ending {
                     ".*?\\b(?:switched|migrated|moved|changed|upgraded) .*?\\bfrom (?<old>.+?) to (?<new>.++)",
                     ".*?\\b(?:uses?|using) (?<new>.+?) instead of (?<old>.++)",
                     "(?<new>.+?) (?:took|taken|takes) over .*?\\bfrom (?<old>.++)",
-                    "(?<new>.+?) (?:replaced|replaces) (?<old>.+?) as .++",
-                    "(?<old>.+?) (?:has )?(?:handed|sold|transferred) .+? to (?<new>.++)")
+                    "(?<new>.+?) (?:replaced|replaces) (?<old>.+?) as .++")
             .map(Pattern::compile)
             .toList();
 
     /** Terms that only tie a thing to its role: "we currently use". */
-    private static final Set<String> TIES = Set.copyOf(
-            Terms.of(
-                    "use using run project stack team owns belongs leads chairs maintains manages responsible currently still now"));
+    private static final Set<String> TIES = Set.copyOf(Terms.of(
+            "use using run project stack team owns leads chairs maintains manages responsible currently still now"));
 
     private static final Set<String> OF_REPLACING = Set.copyOf(
             Terms.of(
-                    "replaced swapped superseded switched migrated moved changed upgraded took over handed sold transferred instead got correction update finally today"));
+                    "replaced swapped superseded switched migrated moved changed upgraded took over instead got correction update finally today"));
 
     /** The end of "We use tabs, not spaces", which denies nothing of the tabs. */
     private static final Pattern RATHER_THAN = Pattern.compile("(?:,? (?:and )?not| instead of| rather than) \\S++$");
@@ -109,6 +111,14 @@ public final class Ending {
 
     /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes or states each ends the other. */
     public static boolean ends(String later, String earlier) {
+        return endsWhenever(later, earlier)
+                || mayEnd(later)
+                        && (Offices.follows(Change.unlabelled(later), Change.unlabelled(earlier))
+                                || passedOn(plain(later), plain(earlier)));
+    }
+
+    /** The same where nothing tells which was said first. An election or a sale may then be history. */
+    public static boolean endsWhenever(String later, String earlier) {
         if (!mayEnd(later)) return false;
         String now = plain(later);
         String before = plain(earlier);
@@ -133,6 +143,23 @@ public final class Ending {
         return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
                 || Offices.changes(Change.unlabelled(sentence))
                 || Corrections.isOne(sentence);
+    }
+
+    /** Who sells a thing no longer owns it, but may still maintain it; who hands it over does neither. */
+    private static boolean passedOn(String now, String before) {
+        Matcher passed = PASSED_ON.matcher(now);
+        if (!passed.matches()) return false;
+        String who = passed.group(1);
+        String thing = Stream.of("sold", "after", "before")
+                .map(passed::group)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+        Stream<String> verbs = passed.group("sold") == null
+                ? Stream.of("owns", "leads", "runs", "manages", "maintains")
+                : Stream.of("owns");
+        return before.equals(thing + " belongs to " + who.strip())
+                || verbs.anyMatch(verb -> before.equals(who + verb + " " + thing));
     }
 
     private static boolean moved(String now, String before) {

@@ -67,7 +67,7 @@ final class LineBreaks {
 
     /** A line on which the truth of the next ones may hang, and of which nothing tells how far it reaches. */
     private static final Pattern GOVERNS = Pattern.compile(
-            "(?i)(?:if|when|unless|wenn|falls) [^,]*[^,.:!?]|.*\\b(?:thinks?|thought|believes?|says?|said|claims?|agreed?|doubts?|hopes?|sure|true|false|wrong|myths?)");
+            "(?i)(?:if|when|unless|wenn|falls) [^,]*[^,.:!?]|(?:things|stuff|what|rules) .*\\b(?:not|never|avoid)\\b[^.:!?]*|.*\\b(?:thinks?|thought|believes?|says?|said|claims?|agreed?|doubts?|hopes?|sure|true|false|wrong|myths?)");
 
     private LineBreaks() {}
 

@@ -70,26 +70,29 @@ final class LineOutline {
     private static boolean isATitle(String line) {
         return Assertion.words(line).size() <= LONGEST_TITLE
                 && Character.isLetter(line.codePointAt(0))
-                && Character.isLetter(line.codePointBefore(line.length()))
+                && ":?".indexOf(line.charAt(line.length() - 1)) < 0
                 && !Assertion.states(line);
     }
 
     /** Each line like the first begins anew, as the names in a list of addresses do. */
     private void titled(List<MeantLine> lines) {
-        boolean large = Character.isUpperCase(lines.getFirst().words().codePointAt(0));
         int title = 0;
-        for (int at = 2; at <= lines.size(); at++) {
-            if (at < lines.size()) {
-                String words = lines.get(at).words();
-                boolean next = at > title + 1
-                        && at + 1 < lines.size()
-                        && isATitle(words)
-                        && Character.isUpperCase(words.codePointAt(0)) == large;
-                if (!next) continue;
-            }
-            read(lines.subList(title + 1, at), List.of(lines.get(title).words()));
+        for (int at = 2; at + 1 < lines.size(); at++) {
+            if (at == title + 1
+                    || !isLike(lines.getFirst().words(), lines.get(at).words())) continue;
+            read(lines.subList(title + 1, at), List.of(label(lines.get(title).words())));
             title = at;
         }
+        read(
+                lines.subList(title + 1, lines.size()),
+                List.of(label(lines.get(title).words())));
+    }
+
+    private static boolean isLike(String title, String line) {
+        return Character.isLetter(line.codePointAt(0))
+                && Character.isUpperCase(title.codePointAt(0)) == Character.isUpperCase(line.codePointAt(0))
+                && ":?".indexOf(line.charAt(line.length() - 1)) < 0
+                && !isAStatement(line);
     }
 
     private void read(List<MeantLine> lines, List<String> labels) {
@@ -130,7 +133,8 @@ final class LineOutline {
         if (end > at + 1) return end;
         String next = lines.get(end).words();
         if (line.words().endsWith("?"))
-            return !next.endsWith("?")
+            return Assertion.words(line.words()).size() > 2
+                            && !next.endsWith("?")
                             && (!isAStatement(next) || REPLY.matcher(next).lookingAt())
                     ? end + 1
                     : end;

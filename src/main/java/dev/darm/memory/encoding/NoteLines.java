@@ -141,6 +141,12 @@ final class NoteLines {
     /** Adds {@code words} behind their place and their labels. */
     private void placed(MeantLine line, List<String> labels, String words) {
         String placed = place.before(labels.isEmpty() ? words : String.join(" / ", labels) + ": " + words);
+        // too few words for a claim
+        if (!Assertion.states(placed + ".")) placed = "Note: " + placed;
+        add(line, labels, placed);
+    }
+
+    private void add(MeantLine line, List<String> labels, String placed) {
         List<Passage> whole = passages(line, labels, placed);
         // before a colon the place may pass for a key that needs its place
         boolean twice = ClaimExtractor.extract(whole.getFirst()).stream()

@@ -105,16 +105,23 @@ final class Offices {
                 && !NOT_YET.matcher(sentence).find();
     }
 
-    /** Whether whoever has an office by {@code earlier} no longer has it by {@code later}. */
+    /** Whether {@code later} says of whoever has an office by {@code earlier} that they have left it. */
     static boolean ends(String later, String earlier) {
-        if (earlier.length() > LONGEST || !changes(later)) return false;
-        Optional<Office> held = Office.in(earlier, HOLDS);
-        boolean left = Office.in(later, ENDS)
-                .flatMap(ended -> held.or(() -> Office.in(earlier, TAKES)).filter(ended::isThatOf))
-                .isPresent();
-        return left
-                || Office.in(later, TAKES)
-                        .flatMap(taken -> held.filter(taken::follows))
+        return earlier.length() <= LONGEST
+                && changes(later)
+                && Office.in(later, ENDS)
+                        .flatMap(ended -> Office.in(earlier, HOLDS)
+                                .or(() -> Office.in(earlier, TAKES))
+                                .filter(ended::isThatOf))
+                        .isPresent();
+    }
+
+    /** Whether {@code later} gives that office to another. */
+    static boolean follows(String later, String earlier) {
+        return earlier.length() <= LONGEST
+                && changes(later)
+                && Office.in(later, TAKES)
+                        .flatMap(taken -> Office.in(earlier, HOLDS).filter(taken::follows))
                         .isPresent();
     }
 

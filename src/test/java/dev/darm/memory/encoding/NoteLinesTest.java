@@ -121,6 +121,7 @@ class NoteLinesTest {
                 "If the alarm goes off\nThe door is locked by the guard\nThe lift is kept on the ground floor",
                 "the deposit is paid back in full\nunless the flat is damaged",
                 "Members may bring guests\n    only on Sundays",
+                "Things the kids must never do\nTom opens the front door alone\nLisa uses the oven without help",
                 "Tom is allergic to\nPenicillin"
             })
     void aDenialOrAConditionStaysWithWhatItIsOn(String text) {
@@ -149,5 +150,11 @@ class NoteLinesTest {
     void aCrossStaysWithItsLine() {
         assertThat(ReadClaims.texts("diet.txt", "Peanuts\n\u274C\nMilk\n\u2705\n"))
                 .containsExactly("diet: Peanuts \u274C; Milk \u2705");
+    }
+
+    @Test
+    void aTitleMayEndWithANumberOrARemark() {
+        assertThat(ReadClaims.texts("a.txt", "Flat 1\nRent: 800 euros\nFlat 2 (attic)\nRent: 950 euros\n"))
+                .containsExactly("Flat 1: Rent: 800 euros", "Flat 2 (attic): Rent: 950 euros");
     }
 }
