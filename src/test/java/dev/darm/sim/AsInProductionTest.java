@@ -23,6 +23,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -342,5 +346,56 @@ class AsInProductionTest {
         }
 
         assertThat(done).hasSize(10).isSorted();
+    }
+
+    private static long hashOf(long seed, ClusterNode.Main program) {
+        try (SimulatedCluster cluster = SimulatedCluster.named("waits")
+                .seed(seed)
+                .program("n1", arguments -> {
+                    akka.actor.ActorSystem.create("waits");
+                    program.main(arguments);
+                })
+                .start()) {
+            cluster.run(SECOND);
+            return cluster.traceHash();
+        }
+    }
+
+    @Test
+    void ofTwoThreadsThatWaitForOneFutureEitherMayGoOnFirst() {
+        Set<String> orders = new TreeSet<>();
+        for (int seed = 1; seed <= 12; seed++) {
+            StringBuffer order = new StringBuffer();
+            hashOf(seed, arguments -> {
+                CompletableFuture<Integer> future = new CompletableFuture<>();
+                for (String name : List.of("A", "B")) {
+                    new Thread(() -> order.append(name.repeat(future.join()))).start();
+                    Thread.sleep(20);
+                }
+                future.complete(1);
+            });
+            orders.add(order.toString());
+        }
+
+        assertThat(orders).containsExactly("AB", "BA");
+    }
+
+    @Test
+    void theHashOfARunKnowsHowLongItsThreadsSleep() {
+        assertThat(hashOf(1, arguments -> Thread.sleep(200))).isNotEqualTo(hashOf(1, arguments -> Thread.sleep(300)));
+    }
+
+    @Test
+    void theZoneAndTheLocaleThatAProgramSetsEndWithItsRun() {
+        TimeZone zone = TimeZone.getDefault();
+        Locale locale = Locale.getDefault();
+
+        hashOf(1, arguments -> {
+            TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Chatham"));
+            Locale.setDefault(Locale.of("is", "IS"));
+        });
+
+        assertThat(TimeZone.getDefault()).isEqualTo(zone);
+        assertThat(Locale.getDefault()).isEqualTo(locale);
     }
 }

@@ -108,6 +108,12 @@ final class LesserTraps {
                 "uptime and load",
                 system -> ManagementFactory.getRuntimeMXBean().getUptime() + " "
                         + ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        all.put("load of the process", system -> {
+            var machine = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+            return machine.getProcessCpuLoad() + " " + machine.getProcessCpuTime() + " "
+                    + machine.getSystemLoadAverage() + " " + machine.getFreeMemorySize() + " "
+                    + ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage();
+        });
         all.put("condition of a write lock", system -> {
             Lock lock = new ReentrantReadWriteLock().writeLock();
             lock.lock();

@@ -89,7 +89,8 @@ public final class Engine implements Surroundings {
 
     private final Loop.Baton baton = new Loop.Baton(Thread.currentThread());
     private final ArrayDeque<Loop> idle = new ArrayDeque<>();
-    private final Waiters waiters = new Waiters();
+    private final Waiters waiters;
+    private final JvmDefaults defaults = JvmDefaults.now();
     private volatile boolean closed;
     private final ArrayDeque<Over> spareOvers = new ArrayDeque<>();
     private final PathTexts paths = new PathTexts(4_096, Object::toString);
@@ -116,6 +117,7 @@ public final class Engine implements Surroundings {
         this.observer = observer;
         this.picks = options.seed().of("picks").generator();
         this.turns = new Turns(options.order(), options.burst(), picks);
+        this.waiters = new Waiters(options.order(), options.seed().of("waiters").generator());
         this.watchdog = new Watchdog(this, options.longestStep());
         Counters.reset(options.seed().of("jvm").seed());
         WorldThread.drive(this);
@@ -204,7 +206,10 @@ public final class Engine implements Surroundings {
     /** Ends what the engine holds of the real machine. Steps that wait in a call are unwound and waited for: a thread keeps what is on its stack, and so the run. */
     public void close() {
         if (Thread.currentThread() instanceof Loop) throw new IllegalStateException("closed by a step of its own");
-        if (!closed) WorldThread.release(this);
+        if (!closed) {
+            WorldThread.release(this);
+            defaults.restore();
+        }
         closed = true;
         watchdog.close();
         baton.close();
@@ -441,6 +446,7 @@ public final class Engine implements Surroundings {
         watchdog.begin(machine);
         Statics.enter(process);
         if (me.unwinds) throw Loop.Baton.unchecked(new Loop.Gone());
+        happened(machine, EventKind.TASK, "a wait", "ends", 0);
         return done.getAsBoolean();
     }
 
@@ -569,15 +575,10 @@ public final class Engine implements Surroundings {
 
     @Override
     public void delivering(Object cell, Object envelope) {
-        ActorCell actor = (ActorCell) cell;
+        var path = ((ActorCell) cell).self().path();
         Object message = ((Envelope) envelope).message();
-        watchdog.at(actor.self().path());
-        happened(
-                currentMachine(),
-                EventKind.DELIVERY,
-                paths.of(actor.self().path()),
-                ClassNames.of(message.getClass()),
-                0);
+        watchdog.at(path);
+        happened(currentMachine(), EventKind.DELIVERY, paths.of(path), ClassNames.of(message.getClass()), 0);
     }
 
     @Override

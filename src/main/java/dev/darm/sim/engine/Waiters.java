@@ -1,10 +1,12 @@
 package dev.darm.sim.engine;
 
+import dev.darm.sim.weave.Surroundings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The steps that wait in a call, in the order in which they began to, and the monitors that they keep meanwhile. */
+/** The steps that wait in a call, in the order in which they go on, and the monitors that they keep meanwhile. */
 final class Waiters {
 
     private final ArrayList<Waiter> waiting = new ArrayList<>();
@@ -15,8 +17,18 @@ final class Waiters {
     /** How many of both keep a monitor: mostly none, and then nobody needs to be asked. */
     private int keepers;
 
+    private final Engine.Order order;
+    private final RandomGenerator places;
+
+    Waiters(Engine.Order order, RandomGenerator places) {
+        this.order = order;
+        this.places = places;
+    }
+
+    /** At the end, as in the queue of a fair semaphore; but of those that are let go together any may be the first. */
     void add(Waiter waiter) {
-        waiting.add(waiter);
+        boolean anywhere = order == Engine.Order.RANDOM && waiter.done() instanceof Surroundings.Together;
+        waiting.add(anywhere ? places.nextInt(waiting.size() + 1) : waiting.size(), waiter);
         if (waiter.keepsAny()) keepers++;
     }
 

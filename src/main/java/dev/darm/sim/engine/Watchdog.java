@@ -155,6 +155,10 @@ final class Watchdog {
         if (stuck != null)
             for (StackTraceElement frame : stuck.getStackTrace())
                 stack.append("\n    at ").append(frame);
+        if (stack.indexOf("HashMap$TreeNode") >= 0)
+            stack.append(
+                    "\nIn a run all objects without a hashCode of their own have the same, so a map with thousands of them for keys is slow:"
+                            + " give them one, or the step more time by longestStep.");
         Object whom = actor;
         SimulationFailed slow = new SimulationFailed("a step of %s%s %s (step %d, seed %d):%s"
                 .formatted(

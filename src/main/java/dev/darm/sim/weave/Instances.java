@@ -6,10 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
-import java.lang.management.MemoryMXBean;
-import java.lang.management.MemoryUsage;
-import java.lang.management.OperatingSystemMXBean;
-import java.lang.management.RuntimeMXBean;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -54,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * In place of instance methods, with the receiver as first parameter: {@link Weaver} reads from here which calls it replaces,
  * by the class of the receiver, the name and the descriptor. Those that wait let the world go on meanwhile.
  */
-public final class Instances {
+public final class Instances extends MachineReadings {
 
     private static final String QUEUE = "java/util/concurrent/BlockingQueue";
     private static final String DEQUE = "java/util/concurrent/BlockingDeque";
@@ -99,8 +95,8 @@ public final class Instances {
     private static final Map<String, String> TYPES = new TreeMap<>();
 
     static {
-        for (Method method : Instances.class.getDeclaredMethods()) {
-            if (!Modifier.isPublic(method.getModifiers())) continue;
+        for (Method method : Instances.class.getMethods()) {
+            if (!Modifier.isStatic(method.getModifiers())) continue;
             MethodType type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
             String owner = type.parameterType(0).getName().replace('.', '/');
             TYPES.put(
@@ -218,14 +214,14 @@ public final class Instances {
     public static void await(CountDownLatch latch) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) latch.await();
-        else here.await(() -> latch.getCount() == 0, Long.MAX_VALUE);
+        else here.awaitTogether(() -> latch.getCount() == 0, Long.MAX_VALUE);
     }
 
     public static boolean await(CountDownLatch latch, long timeout, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
         return here == null
                 ? latch.await(timeout, unit)
-                : here.await(() -> latch.getCount() == 0, unit.toNanos(timeout));
+                : here.awaitTogether(() -> latch.getCount() == 0, unit.toNanos(timeout));
     }
 
     public static void acquire(Semaphore semaphore) throws InterruptedException {
@@ -334,7 +330,7 @@ public final class Instances {
 
     public static <T extends @Nullable Object> T get(Future<T> future) throws InterruptedException, ExecutionException {
         Surroundings here = WorldThread.here();
-        if (here != null) here.await(future::isDone, Long.MAX_VALUE);
+        if (here != null) here.awaitTogether(future::isDone, Long.MAX_VALUE);
         else TestWaits.refuseEndless(future);
         return future.get();
     }
@@ -343,7 +339,7 @@ public final class Instances {
             throws InterruptedException, ExecutionException, TimeoutException {
         Surroundings here = WorldThread.here();
         if (here == null) return future.get(timeout, unit);
-        if (!here.await(future::isDone, unit.toNanos(timeout))) throw new TimeoutException();
+        if (!here.awaitTogether(future::isDone, unit.toNanos(timeout))) throw new TimeoutException();
         return future.get();
     }
 
@@ -359,14 +355,14 @@ public final class Instances {
 
     public static <T extends @Nullable Object> T join(CompletableFuture<T> future) {
         Surroundings here = WorldThread.here();
-        if (here != null) here.await(future::isDone, Long.MAX_VALUE);
+        if (here != null) here.awaitTogether(future::isDone, Long.MAX_VALUE);
         else TestWaits.refuseEndless(future);
         return future.join();
     }
 
     public static <T extends @Nullable Object> T join(ForkJoinTask<T> task) {
         Surroundings here = WorldThread.here();
-        if (here != null) here.await(task::isDone, Long.MAX_VALUE);
+        if (here != null) here.awaitTogether(task::isDone, Long.MAX_VALUE);
         return task.join();
     }
 
@@ -464,51 +460,6 @@ public final class Instances {
     }
 
     // ---- the process
-
-    public static long pid(ProcessHandle process) {
-        return WorldThread.here() == null ? process.pid() : Facts.PID;
-    }
-
-    public static long getPid(RuntimeMXBean runtime) {
-        return WorldThread.here() == null ? runtime.getPid() : Facts.PID;
-    }
-
-    public static String getName(RuntimeMXBean runtime) {
-        Surroundings here = WorldThread.here();
-        return here == null ? runtime.getName() : Facts.PID + "@" + here.host();
-    }
-
-    public static long getStartTime(RuntimeMXBean runtime) {
-        return WorldThread.here() == null ? runtime.getStartTime() : Facts.WRITTEN_MILLIS;
-    }
-
-    public static long getUptime(RuntimeMXBean runtime) {
-        return WorldThread.here() == null
-                ? runtime.getUptime()
-                : Math.max(0, Calendars.millis() - Facts.WRITTEN_MILLIS);
-    }
-
-    /** Below 0 says that it is not known. */
-    public static double getSystemLoadAverage(OperatingSystemMXBean system) {
-        return WorldThread.here() == null ? system.getSystemLoadAverage() : -1;
-    }
-
-    public static long maxMemory(Runtime runtime) {
-        return WorldThread.here() == null ? runtime.maxMemory() : Facts.MEMORY;
-    }
-
-    public static long totalMemory(Runtime runtime) {
-        return WorldThread.here() == null ? runtime.totalMemory() : Facts.MEMORY / 2;
-    }
-
-    public static long freeMemory(Runtime runtime) {
-        return WorldThread.here() == null ? runtime.freeMemory() : Facts.MEMORY / 4;
-    }
-
-    public static MemoryUsage getHeapMemoryUsage(MemoryMXBean memory) {
-        if (WorldThread.here() == null) return memory.getHeapMemoryUsage();
-        return new MemoryUsage(Facts.MEMORY / 2, Facts.MEMORY / 4, Facts.MEMORY / 2, Facts.MEMORY);
-    }
 
     public static void addShutdownHook(Runtime runtime, Thread hook) {
         Surroundings here = WorldThread.here();

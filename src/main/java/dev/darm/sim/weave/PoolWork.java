@@ -238,7 +238,7 @@ final class PoolWork {
         @Override
         public T get() throws InterruptedException, ExecutionException, CancellationException {
             Surroundings here = WorldThread.here();
-            if (here != null) here.await(this::isDone, Long.MAX_VALUE);
+            if (here != null) here.awaitTogether(this::isDone, Long.MAX_VALUE);
             return super.get();
         }
     }

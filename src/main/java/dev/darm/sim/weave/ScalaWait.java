@@ -14,7 +14,7 @@ final class ScalaWait {
             throw here.leak("a wait for a " + awaitable.getClass().getName());
         if (future.isCompleted()) return;
         long nanos = limit.isFinite() ? limit.toNanos() : Long.MAX_VALUE;
-        if (!here.await(future::isCompleted, nanos))
+        if (!here.awaitTogether(future::isCompleted, nanos))
             throw new TimeoutException("Future timed out after [" + limit + "]");
     }
 }

@@ -25,6 +25,14 @@ public interface Surroundings {
      */
     boolean await(BooleanSupplier done, long timeoutNanos);
 
+    /** A condition that lets go of all who wait for it, as a future or a latch does. */
+    interface Together extends BooleanSupplier {}
+
+    /** The same for such a condition: the seed decides who goes on first. */
+    default boolean awaitTogether(Together done, long timeoutNanos) {
+        return await(done, timeoutNanos);
+    }
+
     /**
      * The same for a caller that holds {@code monitor}, which others may take meanwhile.
      */
