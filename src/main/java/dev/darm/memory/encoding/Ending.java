@@ -125,7 +125,7 @@ public final class Ending {
         String chosen = plain(RATHER_THAN.matcher(earlier).replaceFirst(""));
         return moved(now, before)
                 || Offices.ends(Change.unlabelled(later), Change.unlabelled(earlier))
-                || Corrections.takesBack(later, earlier)
+                || SelfCorrections.takesBack(later, earlier)
                 || stopped(STOPPED.matcher(now), before)
                 || stopped(NO_LONGER.matcher(now), before)
                 || !later.endsWith("?")
@@ -142,7 +142,7 @@ public final class Ending {
     public static boolean mayEnd(String sentence) {
         return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
                 || Offices.changes(Change.unlabelled(sentence))
-                || Corrections.isOne(sentence);
+                || SelfCorrections.isOne(sentence);
     }
 
     /** Who sells a thing no longer owns it, but may still maintain it; who hands it over does neither. */

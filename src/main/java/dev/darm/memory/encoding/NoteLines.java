@@ -7,6 +7,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.LineBreaks.MeantLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -130,7 +131,8 @@ final class NoteLines {
                 .map(line -> InnerPoints.joined(Texts.withoutClosing(line.words(), ".;, ")))
                 .toList();
         String list = String.join("; ", items);
-        if (list.isEmpty()) return;
+        // "Cool" would be an answer on whatever stands above it
+        if (list.isEmpty() || labels.isEmpty() && CommonWords.has(list.toLowerCase(Locale.ROOT))) return;
         boolean brief = list.length() <= LONGEST_LIST;
         if (list.length() <= LONGEST_WHOLE || !items.stream().allMatch(Assertion::digit))
             placed(lines.getFirst(), labels, list);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Sentences that take a value back: "The list is sent with Wren, not Lark", "The gate code 4471 was wrong", "Turns out the boiler was never serviced". They take back the
  * sentence that gave it, and nothing else that is said of Lark. By words alone, and in English.
  */
-final class Corrections {
+final class SelfCorrections {
 
     private static final String LABEL =
             "(?:[^?]{0,120}?\\b(?i:correction|update|sorry|actually|mixed (?:them|it|that) up|my mistake)[:,] )?+";
@@ -96,7 +96,7 @@ final class Corrections {
         }
     }
 
-    private Corrections() {}
+    private SelfCorrections() {}
 
     /** Whether {@code sentence} takes back anything at all. */
     static boolean isOne(String sentence) {
