@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -34,28 +35,12 @@ final class MixUps {
 
     private static final Pattern ASKED_MODEL = Pattern.compile(MODEL.pattern(), Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> AUXILIARIES =
-            Set.of("is", "are", "was", "were", "has", "have", "had", "s", "he", "she");
-    private static final Set<String> ARTICLES = Set.of("the", "a", "an", "my", "our");
-    private static final Set<String> PREPOSITIONS = Set.of("to", "on", "for", "from");
-
-    /** Verbs that hold both ways, or that may stand before their subject. */
-    private static final Set<String> BOTH_WAYS = Set.copyOf(
-            Terms.english(
-                    "marry married meet met play border know date equal match join face resemble say said write wrote mean be"));
+    static final Set<String> AUXILIARIES = Set.of("is", "are", "was", "were", "has", "have", "had", "s", "he", "she");
+    static final Set<String> ARTICLES = Set.of("the", "a", "an", "my", "our");
 
     private static final Pattern OF_THE_ASKER =
             Pattern.compile("(?i)^(?!how (?:do|can|should)|who ).*?\\b(?:i|my) (.++)");
-    private static final Pattern DOES =
-            Pattern.compile("(?i)(?:whom?|what|which|how much|how many)(?: \\p{L}++){0,2}? (?:does|did|do) (.++)");
-    private static final Pattern WHO_DOES =
-            Pattern.compile("(?i)(?:who|what) (\\p{L}++) (?:(?:to|on|for) )?(?:(?:the|my|our) )?([^?]++)\\??");
-    private static final Pattern WHOSE =
-            Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
     private static final Pattern FULL_NAME = Pattern.compile("(?<=[\\p{Ll}?] )(\\p{Lu}\\p{Ll}++) (\\p{Lu}\\p{Ll}++)");
-
-    /** In words. */
-    private static final int LONGEST_SUBJECT = 3;
 
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
@@ -79,7 +64,7 @@ final class MixUps {
                 || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
-                || isTheOtherWayRound(said, text);
+                || Reversal.is(question, text);
     }
 
     /** "My sister is allergic to nuts" does not say what I am allergic to, nor my daughter. That my neighbour sells eggs does tell where I get some. */
@@ -96,17 +81,13 @@ final class MixUps {
                 && !said.get(at + 1).equals("s")) return false;
         if (RELATIVES.stream().noneMatch(group -> group.contains(who) && Collections.disjoint(group, asked)))
             return false;
-        List<String> told = said.stream()
-                .skip(at + 1L)
-                .dropWhile(AUXILIARIES::contains)
-                .limit(1)
-                .toList();
-        List<String> wanted = words(own.group(1)).stream()
+        Optional<String> told =
+                said.stream().skip(at + 1L).dropWhile(AUXILIARIES::contains).findFirst();
+        Optional<String> wanted = words(own.group(1)).stream()
                 .dropWhile(word ->
                         AUXILIARIES.contains(word) || RELATIVES.stream().anyMatch(group -> group.contains(word)))
-                .limit(1)
-                .toList();
-        return !told.isEmpty() && !wanted.isEmpty() && areAlike(told.getFirst(), wanted.getFirst());
+                .findFirst();
+        return told.isPresent() && wanted.isPresent() && areAlike(told.get(), wanted.get());
     }
 
     /** "The X200 Pro" for "the X200" or the other way, where memory knows both. */
@@ -137,13 +118,10 @@ final class MixUps {
         for (int at = 1; at + 2 < asked.size(); at++) {
             List<String> thing = asked.subList(at, at + 3);
             int begins = said.indexOf(thing.getFirst());
-            if (begins < 0
-                    || begins + 2 >= said.size()
-                    || !said.get(begins + 2).equals(thing.getLast())
+            if (begins < 0 || begins + 2 >= said.size() || !said.get(begins + 2).equals(thing.getLast())) continue;
+            List<String> both = Terms.informative(String.join(" ", thing) + " " + said.get(begins + 1));
+            if (both.size() <= thing.size()
                     || !isAName(thing.getFirst(), candidate.claim().text())
-                    || Terms.informative(String.join(" ", thing) + " " + said.get(begins + 1))
-                                    .size()
-                            < 4
                     || candidate.terms().containsAll(Terms.english(thing.get(1)))) continue;
             if (candidates.stream()
                     .anyMatch(
@@ -173,73 +151,15 @@ final class MixUps {
                 && candidates.stream().anyMatch(one -> one.claim().text().contains(name.group()));
     }
 
-    /** "Tilda reports to Bruno" says neither who reports to Tilda, nor to whom Bruno does. */
-    private boolean isTheOtherWayRound(List<String> said, String claim) {
-        Matcher does = DOES.matcher(question);
-        if (does.matches()) return isObject(bare(words(does.group(1))), said, claim);
-        Matcher whose = WHOSE.matcher(question);
-        if (whose.matches()) {
-            List<String> owner = words(whose.group(1));
-            return Collections.indexOfSubList(said, words(whose.group(1) + " is")) == 0
-                    && Collections.lastIndexOfSubList(said, owner) == 0
-                    && Collections.indexOfSubList(said, words("s " + whose.group(2))) > 0;
-        }
-        Matcher who = WHO_DOES.matcher(question);
-        return who.matches() && isSubject(words(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
-    }
-
-    /**
-     * Whether the subject with which {@code clause} begins stands only behind its verb in {@code said}: behind a preposition, or as one of two names. "We close the shop at 6" does
-     * tell when the shop closes.
-     */
-    private static boolean isObject(List<String> clause, List<String> said, String claim) {
-        for (int end = 1; end <= Math.min(LONGEST_SUBJECT, clause.size() - 1); end++) {
-            List<String> subject = clause.subList(0, end);
-            int verb = verb(said, clause.get(end));
-            if (verb < 1 || verb + 1 == said.size() || Collections.indexOfSubList(said, subject) < verb) continue;
-            boolean tied = PREPOSITIONS.contains(said.get(verb + 1));
-            List<String> behind = bare(said.subList(verb + (tied ? 2 : 1), said.size()));
-            if (Collections.indexOfSubList(behind, subject) == 0
-                    && (tied
-                            ? !Terms.informative(String.join(" ", subject)).isEmpty()
-                            : isAName(subject.getFirst(), claim) && isAName(said.get(verb - 1), claim))) return true;
-        }
-        return false;
-    }
-
-    /** Whether {@code object} does in {@code said} what the question has done to it. */
-    private static boolean isSubject(List<String> object, String asked, List<String> said) {
-        int verb = verb(said, asked);
-        int at = Collections.indexOfSubList(said, object);
-        if (verb < 1 || verb + 1 == said.size() || at < 0 || at != Collections.lastIndexOfSubList(said, object))
-            return false;
-        String form = said.get(verb);
-        String next = said.get(verb + 1);
-        // "the payroll manager is", "the outage causes were"
-        if (!form.equals(asked) && !form.endsWith("ed") || AUXILIARIES.contains(next)) return false;
-        return next.equals("by") ? at == verb + 2 : at + object.size() == verb;
-    }
-
-    /** The only place of that verb in any of its forms; -1 where there is none, or where it holds both ways. */
-    private static int verb(List<String> said, String verb) {
-        List<String> stem = Terms.informative(verb);
-        if (stem.isEmpty() || BOTH_WAYS.containsAll(stem)) return -1;
-        List<String> forms = said.stream().filter(word -> areAlike(word, verb)).toList();
-        return forms.size() == 1 ? said.indexOf(forms.getFirst()) : -1;
-    }
-
     /** Whether {@code claim} writes {@code word} with a capital. */
-    private static boolean isAName(String word, String claim) {
+    static boolean isAName(String word, String claim) {
         return claim.contains(Character.toUpperCase(word.charAt(0)) + word.substring(1))
                 && !Terms.informative(word).isEmpty();
     }
 
-    private static boolean areAlike(String one, String other) {
+    /** Whether they are forms of one word. */
+    static boolean areAlike(String one, String other) {
         return one.charAt(0) == other.charAt(0) && Terms.english(one).equals(Terms.english(other));
-    }
-
-    private static List<String> bare(List<String> words) {
-        return words.stream().dropWhile(ARTICLES::contains).toList();
     }
 
     private static List<String> words(String text) {

@@ -66,18 +66,8 @@ final class NoteLines {
         int end = 0;
         while (end < lines.size() && !lines.get(end).isBlank() && BlockMarks.listMark(lines.get(end)) == 0) end++;
         boolean more = BlockMarks.behindBlank(lines, end) < lines.size();
-        List<MeantLine> meant = LineBreaks.of(lines.subList(0, end)).stream()
-                .filter(line -> !EMPTY_FIELD.matcher(line.words()).find())
-                .map(line -> new MeantLine(
-                        line.at(), line.indent(), FIELD.matcher(line.words()).replaceFirst("$1: ")))
-                .toList();
-        if (meant.isEmpty()
-                || meant.stream()
-                        .anyMatch(line ->
-                                line.words().endsWith(":") && line.words().length() > LONGEST_LABEL)
-                || lines.subList(0, end).stream()
-                        .allMatch(line -> BlockMarks.indent(line) == 0 && BlockMarks.keyValue(line)))
-            return List.of(passage);
+        List<MeantLine> meant = meant(lines.subList(0, end));
+        if (meant.isEmpty()) return List.of(passage);
         // the last line may lead in what follows
         MeantLine last = meant.getLast();
         boolean leads = last.words().endsWith(":")
@@ -87,13 +77,9 @@ final class NoteLines {
             meant = meant.subList(0, meant.size() - 1);
             end = last.at();
         }
-        List<String> above = before
-                .filter(_ -> !lines.getFirst().stripTrailing().endsWith(":"))
-                .map(one -> Texts.withoutClosing(one.text(), " \u2026\n"))
-                .filter(words -> words.endsWith(":") && words.indexOf('\n') < 0 && words.length() <= Place.LONGEST_PART)
-                .map(LineOutline::label)
-                .stream()
-                .toList();
+        List<String> above = lines.getFirst().stripTrailing().endsWith(":")
+                ? List.of()
+                : before.flatMap(NoteLines::label).stream().toList();
         for (LineOutline.Siblings some : LineOutline.of(meant, above)) siblings(some.lines(), some.labels());
         int rest = BlockMarks.behindBlank(lines, end);
         if (rest < lines.size())
@@ -104,6 +90,29 @@ final class NoteLines {
                     String.join("\n", lines.subList(rest, lines.size())),
                     Optional.empty()));
         return read;
+    }
+
+    /** None where {@code paragraph} is to stay as it is: prose, fields that are read one by one anyway, or what has too long a label. */
+    private static List<MeantLine> meant(List<String> paragraph) {
+        if (paragraph.stream().allMatch(line -> BlockMarks.indent(line) == 0 && BlockMarks.keyValue(line)))
+            return List.of();
+        List<MeantLine> meant = LineBreaks.of(paragraph).stream()
+                .filter(line -> !EMPTY_FIELD.matcher(line.words()).find())
+                .map(line -> new MeantLine(
+                        line.at(), line.indent(), FIELD.matcher(line.words()).replaceFirst("$1: ")))
+                .toList();
+        return meant.stream()
+                        .map(MeantLine::words)
+                        .anyMatch(words -> words.endsWith(":") && words.length() > LONGEST_LABEL)
+                ? List.of()
+                : meant;
+    }
+
+    /** The label that is all of a paragraph. */
+    private static Optional<String> label(Passage paragraph) {
+        return Optional.of(Texts.withoutClosing(paragraph.text(), " \u2026\n"))
+                .filter(words -> words.endsWith(":") && words.indexOf('\n') < 0 && words.length() <= Place.LONGEST_PART)
+                .map(LineOutline::label);
     }
 
     private void siblings(List<MeantLine> lines, List<String> labels) {

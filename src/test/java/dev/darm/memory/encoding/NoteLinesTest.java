@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,5 +160,40 @@ class NoteLinesTest {
     void aTitleMayEndWithANumberOrARemark() {
         assertThat(ReadClaims.texts("a.txt", "Flat 1\nRent: 800 euros\nFlat 2 (attic)\nRent: 950 euros\n"))
                 .containsExactly("Flat 1: Rent: 800 euros", "Flat 2 (attic): Rent: 950 euros");
+    }
+
+    @Property(tries = 3000)
+    void everyClaimOfAnyLinesStandsOnOneOfThem(@ForAll("lines") List<String> lines) {
+        assertThat(ReadClaims.placed("shed.txt", String.join("\n", lines)))
+                .allMatch(claim -> Integer.parseInt(claim.substring(0, claim.indexOf(' '))) <= lines.size());
+    }
+
+    @Provide
+    Arbitrary<List<String>> lines() {
+        Arbitrary<String> words = Arbitraries.of(
+                "Flat 1",
+                "Never:",
+                "Why?",
+                "?",
+                ":",
+                "---",
+                "+",
+                "\u00A0",
+                "\u2705",
+                "x::",
+                "2026-03-04",
+                "salt",
+                "Rent: 800",
+                "the pump is in the shed",
+                "It is red.",
+                "- item",
+                "(",
+                "only at night",
+                "...",
+                "");
+        return Combinators.combine(Arbitraries.of("", " ", "    ", "\t"), words)
+                .as(String::concat)
+                .list()
+                .ofMaxSize(8);
     }
 }

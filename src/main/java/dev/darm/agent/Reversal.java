@@ -1,0 +1,98 @@
+package dev.darm.agent;
+
+import static dev.darm.agent.MixUps.ARTICLES;
+import static dev.darm.agent.MixUps.AUXILIARIES;
+import static dev.darm.agent.MixUps.areAlike;
+import static dev.darm.agent.MixUps.isAName;
+import static dev.darm.agent.WholeNames.wordsOf;
+
+import dev.darm.memory.encoding.Terms;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A relation that is told the other way round: "Tilda reports to Bruno" says neither who reports to Tilda, nor to whom Bruno does. By words alone, and in English. */
+final class Reversal {
+
+    private static final Set<String> PREPOSITIONS = Set.of("to", "on", "for", "from");
+
+    /** Verbs that hold both ways, or that may stand before their subject. */
+    private static final Set<String> BOTH_WAYS = Set.copyOf(
+            Terms.english(
+                    "marry married meet met play border know date equal match join face resemble say said write wrote mean be"));
+
+    private static final Pattern DOES =
+            Pattern.compile("(?i)(?:whom?|what|which|how much|how many)(?: \\p{L}++){0,2}? (?:does|did|do) (.++)");
+    private static final Pattern WHO_DOES =
+            Pattern.compile("(?i)(?:who|what) (\\p{L}++) (?:(?:to|on|for) )?(?:(?:the|my|our) )?([^?]++)\\??");
+    private static final Pattern WHOSE =
+            Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
+
+    /** In words. */
+    private static final int LONGEST_SUBJECT = 3;
+
+    private Reversal() {}
+
+    /** Whether {@code claim} has those of {@code question} in each other's places. */
+    static boolean is(String question, String claim) {
+        List<String> said = wordsOf(claim);
+        Matcher does = DOES.matcher(question);
+        if (does.matches()) return isObject(bare(wordsOf(does.group(1))), said, claim);
+        Matcher whose = WHOSE.matcher(question);
+        if (whose.matches()) {
+            List<String> owner = wordsOf(whose.group(1));
+            return Collections.indexOfSubList(said, wordsOf(whose.group(1) + " is")) == 0
+                    && Collections.lastIndexOfSubList(said, owner) == 0
+                    && Collections.indexOfSubList(said, wordsOf("s " + whose.group(2))) > 0;
+        }
+        Matcher who = WHO_DOES.matcher(question);
+        return who.matches() && isSubject(wordsOf(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
+    }
+
+    /**
+     * Whether the subject with which {@code clause} begins stands only behind its verb in {@code said}: behind a preposition, or as one of two names. "We close the shop at 6" does
+     * tell when the shop closes.
+     */
+    private static boolean isObject(List<String> clause, List<String> said, String claim) {
+        for (int end = 1; end <= Math.min(LONGEST_SUBJECT, clause.size() - 1); end++) {
+            List<String> subject = clause.subList(0, end);
+            int verb = verb(said, clause.get(end));
+            if (verb < 1 || verb + 1 == said.size() || Collections.indexOfSubList(said, subject) < verb) continue;
+            boolean tied = PREPOSITIONS.contains(said.get(verb + 1));
+            List<String> behind = bare(said.subList(verb + (tied ? 2 : 1), said.size()));
+            if (Collections.indexOfSubList(behind, subject) == 0
+                    && (tied
+                            ? !Terms.informative(String.join(" ", subject)).isEmpty()
+                            : isAName(subject.getFirst(), claim) && isAName(said.get(verb - 1), claim))) return true;
+        }
+        return false;
+    }
+
+    /** Whether {@code object} does in {@code said} what the question has done to it. */
+    private static boolean isSubject(List<String> object, String asked, List<String> said) {
+        int verb = verb(said, asked);
+        int at = Collections.indexOfSubList(said, object);
+        if (verb < 1 || verb + 1 == said.size() || at < 0 || at != Collections.lastIndexOfSubList(said, object))
+            return false;
+        String form = said.get(verb);
+        String next = said.get(verb + 1);
+        // "the payroll manager is", "the outage causes were"
+        if (!form.equals(asked) && !form.endsWith("ed") || AUXILIARIES.contains(next)) return false;
+        return next.equals("by") ? at == verb + 2 : at + object.size() == verb;
+    }
+
+    /** The only place of that verb in any of its forms; -1 where there is none, or where it holds both ways. */
+    private static int verb(List<String> said, String verb) {
+        List<String> stem = Terms.informative(verb);
+        if (stem.isEmpty() || BOTH_WAYS.containsAll(stem)) return -1;
+        List<String> forms = said.stream().filter(word -> areAlike(word, verb)).toList();
+        return forms.size() == 1 ? said.indexOf(forms.getFirst()) : -1;
+    }
+
+    private static List<String> bare(List<String> words) {
+        return words.stream().dropWhile(ARTICLES::contains).toList();
+    }
+}
