@@ -26,6 +26,7 @@ final class AsciiDoc {
     private static final Pattern REPEATED = Pattern.compile("(\\d{1,3})\\*.*");
     private static final Pattern ITEM = Pattern.compile("\\s*(\\*{1,5}|-|\\.{1,5}|\\d{1,4}\\.)\\s+(\\S.*)");
     private static final Pattern TERM = Pattern.compile("\\s*(\\S.{0,200}?)(?:::+|;;)(?:\\s+(\\S.*))?");
+    private static final Pattern BOLD = Pattern.compile("(?<![\\w*`])\\*{1,2}([\\w-][^*`]{0,100})\\*{1,2}");
     private static final Pattern HINT = Pattern.compile("(?:NOTE|TIP|IMPORTANT|WARNING|CAUTION):\\s+");
     private static final Pattern BLOCK_MACRO =
             Pattern.compile("(?:image|include|video|audio|toc|ifdef|ifndef|ifeval|endif)::.*");
@@ -43,6 +44,7 @@ final class AsciiDoc {
 
     private static final Pattern LINK = Pattern.compile("(?:link:)?((?:https?|ftp|mailto):[^\\s\\[\\]]+)\\[([^\\]]*)]");
     private static final Pattern REFERENCE = Pattern.compile("(?:link|xref):([^\\s\\[\\]]+)\\[([^\\]]*)]");
+    private static final Pattern TO_A_MANUAL = Pattern.compile("\\blink(?:man|git):([\\w.-]{1,60})\\[(\\d)]");
     private static final Pattern CROSS = Pattern.compile("<<([^,<>]+)(?:,\\s*([^<>]+))?>>");
     private static final Pattern KEY = Pattern.compile("(?:kbd|btn|pass):\\[([^\\]]*)]");
     private static final Pattern MENU = Pattern.compile("menu:([^\\s\\[]+)\\[([^\\]]*)]");
@@ -78,8 +80,17 @@ final class AsciiDoc {
         this.lines = lines;
     }
 
-    /** Whether a text has the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs. */
+    /** Whether a text has the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs; or its links to manual pages, or an anchor above an underlined heading. */
     static boolean is(List<String> lines) {
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (line.contains("link") && TO_A_MANUAL.matcher(line).find()) return true;
+            if (line.startsWith("[[")
+                    && line.endsWith("]]")
+                    && at + 2 < lines.size()
+                    && lines.get(at + 2).matches("-{3,}|~{3,}")
+                    && lines.get(at + 2).length() == lines.get(at + 1).length()) return true;
+        }
         return lines.stream()
                         .filter(line -> line.startsWith("== ") && !line.strip().endsWith("="))
                         .limit(FEWEST_HEADINGS)
@@ -175,7 +186,8 @@ final class AsciiDoc {
         if (item.matches()) return listed(item.group(1)) + inline(item.group(2));
         Matcher term = TERM.matcher(line);
         if (term.matches()) {
-            String name = inline(term.group(1));
+            // in code the marks of bold print would stay
+            String name = BOLD.matcher(inline(term.group(1))).replaceAll("$1");
             String meaning = term.group(2) == null ? "" : " " + inline(term.group(2));
             return listed("::") + (name.indexOf('`') < 0 ? "`" + name + "`" : name) + ":" + meaning;
         }
@@ -285,6 +297,7 @@ final class AsciiDoc {
         text = PICTURE.matcher(text).replaceAll("");
         text = FOOTNOTE.matcher(text).replaceAll(" ($1)");
         text = LINK.matcher(text).replaceAll(link -> Matcher.quoteReplacement(linked(link.group(2), link.group(1))));
+        text = TO_A_MANUAL.matcher(text).replaceAll("$1($2)");
         text = REFERENCE
                 .matcher(text)
                 .replaceAll(link -> Matcher.quoteReplacement(named(link.group(2), link.group(1))));

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, or {@code .txt} with its marks), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, or {@code .txt} with its marks), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -190,6 +190,7 @@ public final class DocumentReader {
                         .flatMap(List::stream)
                         .map(InnerPoints::of)
                         .map(Afterthoughts::of)
+                        .map(OptionDefaults::of)
                         .map(Motions::of)
                         .map(LoneConditions::of)
                         .map(SpeakerLines::of)
@@ -302,6 +303,7 @@ public final class DocumentReader {
             if (name.endsWith(".tex")) return LATEX;
             if (name.endsWith(".csv") || name.endsWith(".tsv")) return CSV;
             if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;
+            if (name.endsWith(".txt") && RestructuredText.is(lines)) return RESTRUCTURED_TEXT;
             if (name.endsWith(".txt") && WikiText.is(lines) && !ChatPassages.is(lines)) return WIKI;
             if (name.endsWith(".txt") && AsciiDoc.is(lines)) return ASCIIDOC;
             if (name.endsWith(".jsonl") || name.endsWith(".ndjson")) return JSON_LINES;

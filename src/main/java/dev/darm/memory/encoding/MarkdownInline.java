@@ -34,6 +34,10 @@ final class MarkdownInline {
     private static final Pattern CITED =
             Pattern.compile("(?<=[\\p{L}\\d)%]{2}[.,;!?])(?:\\[\\d{1,3}](?:\\([^()\\s]{1,500}\\))?)++(?=\\s|$)");
 
+    /** The star of {@code logs/*} or {@code *.tmp}, unless a second one closes it within the word. */
+    private static final Pattern WILDCARD =
+            Pattern.compile("(?:(?<=[^*]/)\\*(?!\\p{L})|\\*(?=\\.\\w))(?![^\\s*,\"]{1,200}(?<![/.])\\*)");
+
     private static final Pattern NUMBERED = Pattern.compile("#(?:[xX]([0-9a-fA-F]{1,5})|([0-9]{1,6}))");
 
     /** The words of such a picture say nothing of it. */
@@ -41,6 +45,9 @@ final class MarkdownInline {
             Pattern.compile("(?i)\\[[^\\[\\]\\n]{1,200}\\.(?:png|jpe?g|gif|webp|svg)]\\([^)\\n]{0,500}\\)");
 
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
+
+    /** That of a wiki. One of several lines stays, for a blank line in its place would cut the sentence. */
+    private static final Pattern FOOTNOTE = Pattern.compile("<ref(?: [^>/\n]{1,200})?>[^\n]{1,1000}?</ref>");
 
     /** Pandoc's, behind a link or a picture: {@code {width=20}}. */
     private static final Pattern ATTRIBUTES = Pattern.compile("\\{:? ?(?:[#.]|[\\w-]{1,30}=)[^}\n]{1,200}}");
@@ -188,6 +195,8 @@ final class MarkdownInline {
             out.append(Superscript.behind(out, plain(raised.group(1))));
             return raised.end();
         }
+        Matcher footnote = FOOTNOTE.matcher(text).region(at, text.length());
+        if (footnote.lookingAt()) return footnote.end();
         if (STRIKING.contains(name)) strike(!inside.startsWith("/"));
         if (name.equals("br")) out.append(' ');
         keepLineBreaks(at, end);
@@ -260,6 +269,12 @@ final class MarkdownInline {
             opens &= at == 0 && wordAfter && Character.isLetter(text.charAt(end));
             closes &= end == text.length();
         }
+        if (c == '*'
+                && length == 1
+                && WILDCARD.matcher(text)
+                        .region(at, text.length())
+                        .useTransparentBounds(true)
+                        .lookingAt()) opens = false;
         if (closes && close(c, length)) return end;
         if (opens && open.size() < DEEPEST_EMPHASIS) open.push(new Mark(c, length, out.length()));
         out.append(text, at, end);

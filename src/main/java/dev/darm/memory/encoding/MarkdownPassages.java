@@ -114,12 +114,7 @@ final class MarkdownPassages {
                 Captions.ofMarkdown(lines),
                 NoteDate.of(uri, lines, front),
                 List.of());
-        InterruptedSentences.join(reading.lines, front.begin());
-        DefinitionLists.join(reading.lines, front.begin());
-        Suppositions.mark(reading.lines, front.begin());
-        LooseItems.mend(reading.lines, front.begin());
-        ShortLines.mark(reading.lines, front.begin());
-        UnclosedLines.close(reading.lines, front.begin());
+        MarkdownMends.apply(reading.lines, front.begin());
         reading.run(front);
         return reading.passages;
     }
@@ -176,6 +171,8 @@ final class MarkdownPassages {
 
     private int code(int at) {
         int end = fenceEnd(at);
+        // behind a lead-in it is an example
+        if (leadIn.isEmpty() && end - at > SHORT_CODE_LINES && chat(at + 1, end - 1)) return end;
         boolean brief = end - at <= SHORT_CODE_LINES;
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
         else if (isAnAddress(at, end)) add("- `" + lines.get(at + 1).strip() + "`", at + 1);

@@ -207,9 +207,12 @@ final class PlainPassages {
 
     /** Reads the paragraph at {@code from} with what it leads in, and returns the index behind that. */
     private int paragraph(int from) {
-        if (DrawnTable.begins(lines, from)) return table(from);
+        if (DrawnTable.begins(lines, from))
+            return table(from, DrawnTable.rows(lines, from), DrawnTable.end(lines, from));
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
         int indent = indent(lines.get(from));
+        List<DrawnTable.Row> columns = manual ? SpacedTable.rows(lines, from) : List.of();
+        if (!columns.isEmpty()) return table(from, columns, columns.getLast().at() + 1);
         terms.removeIf(term -> term.indent() >= indent);
         if (restructured && lines.get(from).strip().equals(BEFORE_CODE))
             return leadIn(BEFORE_CODE, from, from + 1, indent);
@@ -233,7 +236,8 @@ final class PlainPassages {
             return to;
         }
         entry.ifPresent(terms::add);
-        String text = String.join("\n", entry.map(Definition::lines).orElseGet(() -> outdented(from, to)));
+        if (entry.isEmpty() && restructured) to = behindInnerItems(from, to);
+        String text = String.join("\n", entry.isPresent() ? entry.get().lines() : outdented(from, to));
         if (text.stripTrailing().endsWith(":"))
             return leadIn(
                     text.stripTrailing(), from, to, entry.map(Definition::inset).orElse(indent));
@@ -243,11 +247,29 @@ final class PlainPassages {
         return to;
     }
 
+    /** The index behind the items within those from {@code from} to {@code to}, which reStructuredText sets off by blank lines. What leads something in is left to itself. */
+    private int behindInnerItems(int from, int to) {
+        if (BlockMarks.listMark(lines.get(from).strip()) == 0 || leadsIn(to)) return to;
+        int end = to;
+        for (int next = behindBlank(lines, end); next < lines.size(); next = behindBlank(lines, end)) {
+            String line = lines.get(next);
+            if (BlockMarks.listMark(line.strip()) == 0 || indent(line) <= indent(lines.get(from))) break;
+            int behind = end(next);
+            if (leadsIn(behind) || String.join("", lines.subList(from, behind)).length() > SHORT_LIST_CHARS) break;
+            end = behind;
+        }
+        return end;
+    }
+
+    private boolean leadsIn(int end) {
+        return lines.get(end - 1).stripTrailing().endsWith(":");
+    }
+
     /** Each row is a passage, which starts two lines early for its head. */
-    private int table(int from) {
+    private int table(int from, List<DrawnTable.Row> rows, int end) {
         terms.removeIf(term -> term.indent() >= indent(lines.get(from)));
-        for (DrawnTable.Row row : DrawnTable.rows(lines, from)) add(row.markdown(), Math.max(0, row.at() - 2));
-        return DrawnTable.end(lines, from);
+        for (DrawnTable.Row row : rows) add(row.markdown(), Math.max(0, row.at() - 2));
+        return end;
     }
 
     /** Whether the line at {@code at} is an option whose explanation follows behind a blank line. */
@@ -362,7 +384,11 @@ final class PlainPassages {
     private boolean isCode(int at, int inset) {
         int end = end(at);
         boolean setOff = leastIndent(at, end) >= Math.max(inset, margin) + (hasTerms ? 1 : CODE_INDENT);
-        return setOff && !isProse(at, end) && !isEntry(at) && !DrawnTable.begins(lines, at);
+        return setOff
+                && !isProse(at, end)
+                && !isEntry(at)
+                && !DrawnTable.begins(lines, at)
+                && (!manual || SpacedTable.rows(lines, at).isEmpty());
     }
 
     /** Whether a term begins at {@code at} that words explain: code has lines that are further in, too. */

@@ -12,6 +12,7 @@ final class RestructuredTables {
     // of 32 columns at most
     private static final Pattern SIMPLE = Pattern.compile("\\s*+={2,}+(?: ++={2,}+){1,31}\\s*+");
     private static final Pattern GRID = Pattern.compile("\\s*+\\+(?:[-=]++\\+){1,32}\\s*+");
+    private static final Pattern DASHES = Pattern.compile("\\s*+-{2,}+[- ]*+");
     private static final Pattern COLUMN = Pattern.compile("[-=]+");
 
     /** {@code * - cell} begins a row of a list table, {@code - cell} goes on with it. */
@@ -80,7 +81,7 @@ final class RestructuredTables {
                 boolean last = at + 1 == lines.size() || lines.get(at + 1).isBlank() || headed;
                 if (last) return at + 1;
                 headed = true;
-            } else if (!line.isBlank()) {
+            } else if (!line.isBlank() && !DASHES.matcher(line).matches()) {
                 List<String> cells = cells(line, columns, 0);
                 add(
                         cells,
@@ -113,9 +114,16 @@ final class RestructuredTables {
     /** @param wall how many characters part two columns and are no text */
     private static List<String> cells(String line, List<Integer> columns, int wall) {
         List<String> cells = new ArrayList<>();
+        long walls = line.chars().filter(c -> c == '|').count();
+        int first = 0;
         for (int i = 0; i < columns.size() && columns.get(i) < line.length(); i++) {
             int end = Math.min(line.length(), i + 1 < columns.size() ? columns.get(i + 1) - wall : line.length());
-            cells.add(line.substring(columns.get(i), end).strip());
+            cells.add("");
+            // without its wall a cell goes on in the next column
+            if (wall > 0 && end + wall < line.length() && walls < columns.size() && "|+".indexOf(line.charAt(end)) < 0)
+                continue;
+            cells.set(first, line.substring(columns.get(first), end).strip());
+            first = i + 1;
         }
         return cells;
     }

@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +61,23 @@ final class RestructuredText {
     private static final Pattern EMPHASIS = Pattern.compile(
             "`[^`]{1,300}`|(?<![^\\s(\\[])(\\*{1,2})(?=[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'-])");
 
+    private static final Pattern TELLING =
+            Pattern.compile("\\.\\. (?:[a-z][a-z-]{2,30}::(?: .*)?|_[\\w .-]{1,80}:(?: \\S+)?)");
+
+    /** The words before the version in these directives; with a key they get their place. */
+    private static final Map<String, String> SINCE = Map.of(
+            "versionadded", "Added: in version ",
+            "versionchanged", "Changed: in version ",
+            "deprecated", "Deprecated: since version ");
+
     private RestructuredText() {}
+
+    /** Whether a text has a directive or a label. */
+    static boolean is(List<String> lines) {
+        return lines.stream()
+                .anyMatch(
+                        line -> line.startsWith(".. ") && TELLING.matcher(line).matches());
+    }
 
     /** A {@code passage} without the stars of emphasis, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
     static String withoutEmphasis(String passage) {
@@ -113,6 +130,12 @@ final class RestructuredText {
                 name.equals("figure") || name.equals("only") || name.equals("container") || name.equals("table");
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1));
         String argument = (says && !picture || names) && directive.group(3) != null ? directive.group(3) : "";
+        if (SINCE.containsKey(name) && !argument.isBlank()) {
+            String[] words = argument.strip().split("\\s+", 2);
+            boolean goesOn =
+                    plain.size() + 1 < end && !lines.get(plain.size() + 1).isBlank();
+            argument = SINCE.get(name) + words[0] + (words.length > 1 ? ": " + words[1] : goesOn ? ":" : ".");
+        }
         String first = CODE.contains(name) ? PlainPassages.BEFORE_CODE : argument;
         plain.add(first.isEmpty() ? "" : directive.group(1) + first);
         List<String> inside = lines.subList(plain.size(), end);

@@ -92,6 +92,10 @@ final class RowGroups {
                 || 3 * names.size() > 2 * rows.size()
                 || Set.copyOf(names).size() < Math.max(2, names.size())
                 || !names.stream().allMatch(name -> GROUP.matcher(name).matches())) return;
+        // rows without a name behind all that have one are the rest, not more of the last
+        if (names.size() > 2
+                && rows.subList(0, names.size()).stream()
+                        .noneMatch(row -> row.getFirst().isEmpty())) return;
         String above = "";
         for (int at = 0; at < rows.size(); at++) {
             List<String> cells = new ArrayList<>(rows.get(at));

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Items of a list that are sentences and yet assert nothing: the conditions below "Do not start the saw if:", and what stands below a proposal. Each gets a word before it
+ * Items of a list that are sentences and yet assert nothing: the conditions below "Do not start the saw if:", what stands below a proposal, and the possible causes of a fault. Each gets a word before it
  * that says so, or "The guard is missing." would be a fact. What stands below "Never:" gets its words from {@link Denials}.
  */
 final class Suppositions {
@@ -26,6 +26,10 @@ final class Suppositions {
     private static final Pattern PROPOSING = Pattern.compile(
             "(?iU)^(?:proposals?|suggestions?|ideas?|vorschlag|vorschl\u00E4ge|ideen?|propositions?|propuestas?)(?: \\w| (?:by|from|von|de) [^:.]{1,40})? ?(?::|$)"
                     + "|\\b(?:propose[sd]?|suggest(?:s|ed))(?: that| the following(?: \\w+){0,2})?:$");
+
+    private static final Pattern GUESSING = Pattern.compile(
+            "(?i)\\b(?:(?:could|may|might|can) (?:mean|indicate|be (?:caused by|due to|because))(?: either| that| one of the following)?"
+                    + "|(?:possible|likely|common|typical) (?:causes|reasons)(?: are| include)?):$");
 
     private Suppositions() {}
 
@@ -70,6 +74,7 @@ final class Suppositions {
                         case GERMAN -> "Bedingung";
                         case SPANISH -> "Condici\u00F3n";
                     });
+        if (lead.endsWith(":") && GUESSING.matcher(lead).find()) return Optional.of("Possible cause");
         // below one that is told in its own line, the items may be parts of it or remarks
         return PROPOSING.matcher(lead).find()
                 ? Optional.of(lead.endsWith(":") || lead.indexOf(':') < 0 ? "Proposal" : "On the proposal")

@@ -27,7 +27,7 @@ final class TableLines {
 
     /** The break in a cell between two values, such as two names. */
     private static final Pattern ANOTHER = Pattern.compile(
-            "(?<=[\\p{Ll}\\p{N})]) ?<br ?/?> ?(?=\\p{Lu}\\p{Ll})|</(li|p|div)> *(?=<\\1[ >])|(?<=[\\p{L}\\p{N}]) *(?=<li>)");
+            "(?<=[\\p{Ll}\\p{N})]) ?<br ?/?> ?(?=\\p{Lu}\\p{Ll}|\\w{1,12} ?= ?\\w)|</(li|p|div)> *(?=<\\1[ >])|(?<=[\\p{L}\\p{N}]) *(?=<li>)");
 
     private static final Pattern TICK =
             Pattern.compile("(?i)[\u2713\u2714\u2705\u2611]\uFE0F?|:(?:white|heavy)_check_mark:|yes|ja|oui");

@@ -1,0 +1,20 @@
+package dev.darm.memory.encoding;
+
+import java.util.List;
+
+/** The changes to the lines of Markdown before its blocks are read, in their order. None changes the number of lines. */
+final class MarkdownMends {
+
+    private MarkdownMends() {}
+
+    /** Changes those of {@code lines} from the index {@code from} on. */
+    static void apply(List<String> lines, int from) {
+        CaptionsBelow.lift(lines, from);
+        InterruptedSentences.join(lines, from);
+        DefinitionLists.join(lines, from);
+        Suppositions.mark(lines, from);
+        LooseItems.mend(lines, from);
+        ShortLines.mark(lines, from);
+        UnclosedLines.close(lines, from);
+    }
+}
