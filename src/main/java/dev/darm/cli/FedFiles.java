@@ -1,24 +1,13 @@
 package dev.darm.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.codec.Hash;
-import dev.darm.node.files.Reason;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,13 +42,13 @@ final class FedFiles {
 
     static final Duration SOON = Duration.ofSeconds(5);
 
-    private final Path file;
+    private final FedLog log;
     private final Map<Path, Optional<Fed>> changes = new HashMap<>();
-    private Map<Path, Fed> known;
+    private final Map<Path, Fed> known = new HashMap<>();
 
     FedFiles(Path file) {
-        this.file = file;
-        this.known = read(file);
+        log = new FedLog(file);
+        log.catchUp(known);
     }
 
     /** The record for the chain of these nodes; empty when none of them can say which chain it is. */
@@ -142,71 +131,14 @@ final class FedFiles {
 
     /** Takes in what other commands have written. */
     void refresh() {
-        if (changes.isEmpty()) known = read(file);
+        if (changes.isEmpty()) log.catchUp(known);
         else save();
     }
 
     /** Writes what changed since the last time, on top of what others wrote meanwhile. */
     void save() {
         if (changes.isEmpty()) return;
-        try {
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            Path lock = file.resolveSibling(file.getFileName() + ".lock");
-            try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock held = channel.lock()) {
-                Map<Path, Fed> all = read(file);
-                changes.forEach((path, fed) -> fed.ifPresentOrElse(now -> all.put(path, now), () -> all.remove(path)));
-                write(all);
-                known = all;
-            }
-            changes.clear();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot write " + file + ": " + Reason.of(e), e);
-        }
-    }
-
-    private void write(Map<Path, Fed> all) throws IOException {
-        ObjectNode files = NodeApi.JSON.createObjectNode();
-        new TreeMap<>(all).forEach((path, fed) -> {
-            ObjectNode entry = files.putObject(path.toString());
-            entry.put("size", fed.stamp().size()).put("modified", fed.stamp().modified());
-            if (!fed.acknowledged()) entry.put("acknowledged", false);
-            fed.documents().forEach(entry.putArray("documents")::add);
-            ObjectNode receipts = entry.putObject("receipts");
-            new TreeMap<>(fed.receipts())
-                    .forEach((uri, last) ->
-                            receipts.putArray(uri).add(last.text()).add(last.version()));
-        });
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(next, NodeApi.JSON.writeValueAsBytes(files));
-        Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static Map<Path, Fed> read(Path file) {
-        Map<Path, Fed> known = new HashMap<>();
-        if (!Files.exists(file)) return known;
-        try {
-            for (Map.Entry<String, JsonNode> entry :
-                    NodeApi.JSON.readTree(file.toFile()).properties()) {
-                JsonNode fed = entry.getValue();
-                List<String> documents = new ArrayList<>();
-                fed.path("documents").forEach(uri -> documents.add(uri.asText()));
-                Map<String, LastReceipt> receipts = new HashMap<>();
-                for (Map.Entry<String, JsonNode> one : fed.path("receipts").properties())
-                    receipts.put(
-                            one.getKey(),
-                            new LastReceipt(
-                                    one.getValue().path(0).asText(),
-                                    one.getValue().path(1).asText()));
-                Stamp stamp = new Stamp(
-                        fed.path("size").asLong(), fed.path("modified").asLong());
-                known.put(
-                        Path.of(entry.getKey()),
-                        new Fed(stamp, documents, fed.path("acknowledged").asBoolean(true), receipts));
-            }
-            return known;
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": " + Reason.of(e), e);
-        }
+        log.append(changes, known);
+        changes.clear();
     }
 }
