@@ -430,7 +430,7 @@ public final class Engine implements Surroundings {
         long from = localNow();
         finish(me.step);
         long deadline = timeoutNanos > Long.MAX_VALUE - from ? Long.MAX_VALUE : from + Math.max(0, timeoutNanos);
-        me.held().refresh();
+        me.pause();
         Waiter waiter = new Waiter(me, machine, incarnation, done, deadline, monitor, within);
         waiters.add(waiter);
         List<Waiter> circle = waiters.circle(waiter);
@@ -440,9 +440,7 @@ public final class Engine implements Surroundings {
         baton.pass(nextLoop());
         if (monitor != null && within) baton.awaitTurnIn(monitor);
         else baton.awaitTurn();
-        me.step.begin(machine, now);
-        me.step.incarnation = incarnation;
-        me.step.cpu = 0;
+        me.resume(machine, incarnation, now);
         watchdog.begin(machine);
         Statics.enter(process);
         if (me.unwinds) throw Loop.Baton.unchecked(new Loop.Gone());

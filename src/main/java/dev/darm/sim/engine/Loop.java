@@ -47,6 +47,14 @@ final class Loop extends WorldThread {
         MDC.put("simStep", Long.toString(engine.steps()));
     }
 
+    /** Goes on with a step that has waited. */
+    void resume(Machine machine, int incarnation, long now) {
+        step.begin(machine, now);
+        step.incarnation = incarnation;
+        step.cpu = 0;
+        goOn();
+    }
+
     void wake() {
         LockSupport.unpark(this);
     }
@@ -114,6 +122,7 @@ final class Loop extends WorldThread {
 
         /** The same for a caller that holds {@code monitor} and lets others have it meanwhile. */
         void awaitTurnIn(Object monitor) {
+            boolean interrupted = false;
             while (holder != Thread.currentThread()) {
                 if (Thread.currentThread() instanceof Loop loop && loop.isEnded()) throw unchecked(new Gone());
                 try {
@@ -121,9 +130,10 @@ final class Loop extends WorldThread {
                     // turn
                     monitor.wait(1);
                 } catch (InterruptedException e) {
-                    // only the end of the run interrupts, and that is looked at above
+                    interrupted = true;
                 }
             }
+            if (interrupted) Thread.currentThread().interrupt();
         }
 
         @SuppressWarnings("unchecked")

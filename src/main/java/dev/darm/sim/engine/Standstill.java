@@ -50,7 +50,8 @@ final class Standstill {
             case RUNNABLE -> ofClass(thread);
             default ->
                 "waits for what no event of the run brings; a future, a latch, a queue or a condition of"
-                        + " java.util.concurrent waits in virtual time, but no DelayQueue, CompletionService, CyclicBarrier or Exchanger; it waits at "
+                        + " java.util.concurrent waits in virtual time, but no CyclicBarrier, Exchanger,"
+                        + " Phaser, StampedLock or pipe, nor a method that calls such a wait by super; write it with one that does. It waits at "
                         + place(thread.getStackTrace());
         };
     }

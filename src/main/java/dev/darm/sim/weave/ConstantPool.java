@@ -119,7 +119,7 @@ final class ConstantPool {
         return false;
     }
 
-    private boolean isOneOf(int utf8, List<String> names) {
+    boolean isOneOf(int utf8, List<String> names) {
         int length = u2(at[utf8] + 1);
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);

@@ -32,13 +32,13 @@ final class Handoffs {
         }
     }
 
-    static @Nullable Object poll(Surroundings here, SynchronousQueue<?> queue, long nanos) {
+    static @Nullable Object poll(Surroundings here, SynchronousQueue<?> queue, long nanos) throws InterruptedException {
         Taker mine = new Taker(queue);
         synchronized (TAKERS) {
             TAKERS.add(mine);
         }
         try {
-            here.await(() -> mine.given != null, nanos);
+            ThreadSignals.await(here, () -> mine.given != null, nanos);
             return mine.given;
         } finally {
             synchronized (TAKERS) {

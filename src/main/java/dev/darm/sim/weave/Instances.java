@@ -1,7 +1,5 @@
 package dev.darm.sim.weave;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,15 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
@@ -50,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * In place of instance methods, with the receiver as first parameter: {@link Weaver} reads from here which calls it replaces,
  * by the class of the receiver, the name and the descriptor. Those that wait let the world go on meanwhile.
  */
-public final class Instances extends MachineReadings {
+public final class Instances extends QueueWaits {
 
     private static final String QUEUE = "java/util/concurrent/BlockingQueue";
     private static final String DEQUE = "java/util/concurrent/BlockingDeque";
@@ -68,6 +63,10 @@ public final class Instances extends MachineReadings {
             Map.entry("java/util/concurrent/LinkedTransferQueue", QUEUE),
             Map.entry("java/util/concurrent/SynchronousQueue", QUEUE),
             Map.entry("java/util/concurrent/PriorityBlockingQueue", QUEUE),
+            Map.entry("java/util/concurrent/ExecutorCompletionService", "java/util/concurrent/CompletionService"),
+            Map.entry("java/util/concurrent/TransferQueue", QUEUE),
+            Map.entry("java/util/concurrent/RunnableFuture", "java/util/concurrent/Future"),
+            Map.entry("java/util/concurrent/RunnableScheduledFuture", "java/util/concurrent/Future"),
             Map.entry("java/util/concurrent/FutureTask", "java/util/concurrent/Future"),
             Map.entry("java/util/concurrent/ScheduledFuture", "java/util/concurrent/Future"),
             Map.entry("java/util/concurrent/ForkJoinTask", "java/util/concurrent/Future"),
@@ -119,9 +118,19 @@ public final class Instances extends MachineReadings {
         return owners;
     }
 
+    /** The methods with one of {@code names} that are replaced, each as its name and descriptor. */
+    static Set<String> methods(List<String> names) {
+        Set<String> methods = new TreeSet<>();
+        for (String call : TYPES.keySet()) {
+            String method = call.substring(call.indexOf('.') + 1);
+            if (names.contains(method.substring(0, method.indexOf('(')))) methods.add(method);
+        }
+        return methods;
+    }
+
     /** The class by which a call is replaced, which its receiver is a kind of; null when it is not replaced. */
     static @Nullable String receiver(String owner, String nameAndDescriptor) {
-        if (OwnThreads.inherits(owner, nameAndDescriptor)) return OwnThreads.THREAD;
+        if (Heirs.receiver(owner, nameAndDescriptor) instanceof String inherited) return inherited;
         String kind = ANYWHERE.getOrDefault(nameAndDescriptor, KINDS.getOrDefault(owner, owner));
         String found = TYPES.get(kind + "." + nameAndDescriptor);
         return found != null
@@ -150,19 +159,32 @@ public final class Instances extends MachineReadings {
     public static void join(Thread thread, long millis) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) thread.join(millis);
-        else if (thread.equals(Thread.currentThread())) here.await(() -> false, limit(millis));
-        else here.await(() -> Started.hasEnded(thread), limit(millis));
+        else joined(here, thread, limit(millis));
     }
 
     public static boolean join(Thread thread, Duration time) throws InterruptedException {
         Surroundings here = WorldThread.here();
-        return here == null
-                ? thread.join(time)
-                : here.await(() -> Started.hasEnded(thread), Math.max(0, TimeUnit.NANOSECONDS.convert(time)));
+        return here == null ? thread.join(time) : joined(here, thread, Math.max(0, TimeUnit.NANOSECONDS.convert(time)));
+    }
+
+    private static boolean joined(Surroundings here, Thread thread, long nanos) throws InterruptedException {
+        if (thread.equals(Thread.currentThread())) return ThreadSignals.await(here, () -> false, nanos);
+        BooleanSupplier ended = () -> Started.hasEnded(thread);
+        if (ended.getAsBoolean()) return true;
+        if (Thread.holdsLock(thread)) ThreadSignals.awaitIn(here, thread, ended, nanos);
+        else ThreadSignals.awaitTogether(here, ended, nanos);
+        return ended.getAsBoolean();
+    }
+
+    public static void interrupt(Thread thread) {
+        // one that the program made is told in any case, for its class may do more
+        if (!(thread instanceof WorldThread)) thread.interrupt();
+        if (ThreadSignals.of(thread) instanceof ThreadSignals signals) signals.interrupt();
     }
 
     /** In nanoseconds; to {@code join} and {@code wait} 0 means for ever. */
     private static long limit(long millis) {
+        if (millis < 0) throw new IllegalArgumentException("timeout value is negative");
         return millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
@@ -208,31 +230,32 @@ public final class Instances extends MachineReadings {
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) unit.sleep(time);
-        else here.await(() -> false, unit.toNanos(time));
+        else if (time > 0) ThreadSignals.await(here, () -> false, unit.toNanos(time));
     }
 
     public static void await(CountDownLatch latch) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) latch.await();
-        else here.awaitTogether(() -> latch.getCount() == 0, Long.MAX_VALUE);
+        else ThreadSignals.awaitTogether(here, () -> latch.getCount() == 0, Long.MAX_VALUE);
     }
 
     public static boolean await(CountDownLatch latch, long timeout, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
         return here == null
                 ? latch.await(timeout, unit)
-                : here.awaitTogether(() -> latch.getCount() == 0, unit.toNanos(timeout));
+                : ThreadSignals.awaitTogether(here, () -> latch.getCount() == 0, unit.toNanos(timeout));
     }
 
     public static void acquire(Semaphore semaphore) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) semaphore.acquire();
-        else here.await(once(semaphore::tryAcquire), Long.MAX_VALUE);
+        else ThreadSignals.await(here, once(semaphore::tryAcquire), Long.MAX_VALUE);
     }
 
     public static void acquire(Semaphore semaphore, int permits) throws InterruptedException {
-        if (WorldThread.here() == null) semaphore.acquire(permits);
-        else acquireUninterruptibly(semaphore, permits);
+        Surroundings here = WorldThread.here();
+        if (here == null) semaphore.acquire(permits);
+        else until(here, () -> semaphore.tryAcquire(permits), Long.MAX_VALUE);
     }
 
     public static void acquireUninterruptibly(Semaphore semaphore) {
@@ -242,7 +265,7 @@ public final class Instances extends MachineReadings {
     public static void acquireUninterruptibly(Semaphore semaphore, int permits) {
         Surroundings here = WorldThread.here();
         if (here == null) semaphore.acquireUninterruptibly(permits);
-        else until(here, () -> semaphore.tryAcquire(permits), Long.MAX_VALUE);
+        else here.await(once(() -> semaphore.tryAcquire(permits)), Long.MAX_VALUE);
     }
 
     public static boolean tryAcquire(Semaphore semaphore, int permits, long timeout, TimeUnit unit)
@@ -257,81 +280,13 @@ public final class Instances extends MachineReadings {
         Surroundings here = WorldThread.here();
         return here == null
                 ? semaphore.tryAcquire(timeout, unit)
-                : here.await(once(semaphore::tryAcquire), unit.toNanos(timeout));
-    }
-
-    public static <T extends @Nullable Object> T take(BlockingQueue<T> queue) throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        if (here != null && queue instanceof SynchronousQueue<T> handoff)
-            return requireNonNull(handed(here, handoff, Long.MAX_VALUE));
-        if (here != null) here.await(() -> !queue.isEmpty(), Long.MAX_VALUE);
-        return queue.take();
-    }
-
-    public static <T extends @Nullable Object> @Nullable T poll(BlockingQueue<T> queue, long timeout, TimeUnit unit)
-            throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        if (here == null) return queue.poll(timeout, unit);
-        if (queue instanceof SynchronousQueue<T> handoff) return handed(here, handoff, unit.toNanos(timeout));
-        here.await(() -> !queue.isEmpty(), unit.toNanos(timeout));
-        return queue.poll();
-    }
-
-    public static <T> boolean offer(SynchronousQueue<T> queue, T given) {
-        return WorldThread.here() == null ? queue.offer(given) : Handoffs.offer(queue, given);
-    }
-
-    public static <T> void put(BlockingQueue<T> queue, T given) throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        if (here == null) queue.put(given);
-        else until(here, () -> offered(queue, given), Long.MAX_VALUE);
-    }
-
-    public static <T> boolean offer(BlockingQueue<T> queue, T given, long timeout, TimeUnit unit)
-            throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        return here == null
-                ? queue.offer(given, timeout, unit)
-                : until(here, () -> offered(queue, given), unit.toNanos(timeout));
-    }
-
-    private static <T> boolean offered(BlockingQueue<T> queue, T given) {
-        return queue instanceof SynchronousQueue<T> handoff ? Handoffs.offer(handoff, given) : queue.offer(given);
-    }
-
-    public static <T> T takeFirst(BlockingDeque<T> deque) throws InterruptedException {
-        return take(deque);
-    }
-
-    public static <T> @Nullable T pollFirst(BlockingDeque<T> deque, long timeout, TimeUnit unit)
-            throws InterruptedException {
-        return poll(deque, timeout, unit);
-    }
-
-    public static <T> T takeLast(BlockingDeque<T> deque) throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        if (here != null) here.await(() -> !deque.isEmpty(), Long.MAX_VALUE);
-        return deque.takeLast();
-    }
-
-    public static <T> @Nullable T pollLast(BlockingDeque<T> deque, long timeout, TimeUnit unit)
-            throws InterruptedException {
-        Surroundings here = WorldThread.here();
-        if (here == null) return deque.pollLast(timeout, unit);
-        here.await(() -> !deque.isEmpty(), unit.toNanos(timeout));
-        return deque.pollLast();
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <T extends @Nullable Object> @Nullable T handed(
-            Surroundings here, SynchronousQueue<T> queue, long nanos) {
-        return (@Nullable T) Handoffs.poll(here, queue, nanos);
+                : ThreadSignals.await(here, once(semaphore::tryAcquire), unit.toNanos(timeout));
     }
 
     public static <T extends @Nullable Object> T get(Future<T> future) throws InterruptedException, ExecutionException {
         Surroundings here = WorldThread.here();
-        if (here != null) here.awaitTogether(future::isDone, Long.MAX_VALUE);
-        else TestWaits.refuseEndless(future);
+        if (here == null) TestWaits.refuseEndless(future);
+        else if (!future.isDone()) ThreadSignals.awaitTogether(here, future::isDone, Long.MAX_VALUE);
         return future.get();
     }
 
@@ -339,7 +294,8 @@ public final class Instances extends MachineReadings {
             throws InterruptedException, ExecutionException, TimeoutException {
         Surroundings here = WorldThread.here();
         if (here == null) return future.get(timeout, unit);
-        if (!here.awaitTogether(future::isDone, unit.toNanos(timeout))) throw new TimeoutException();
+        if (!future.isDone() && !ThreadSignals.awaitTogether(here, future::isDone, unit.toNanos(timeout)))
+            throw new TimeoutException();
         return future.get();
     }
 
@@ -403,7 +359,10 @@ public final class Instances extends MachineReadings {
 
     public static void lockInterruptibly(Lock lock) throws InterruptedException {
         if (WorldThread.here() == null) lock.lockInterruptibly();
-        else lock(lock);
+        else {
+            ThreadSignals.check();
+            lock(lock);
+        }
     }
 
     public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
@@ -412,7 +371,7 @@ public final class Instances extends MachineReadings {
         long end = here.nanoTime() + unit.toNanos(time);
         while (!lock.tryLock()) {
             if (here.nanoTime() - end >= 0) return false;
-            here.await(() -> false, TRY_LOCK);
+            ThreadSignals.await(here, () -> false, TRY_LOCK);
         }
         return true;
     }
@@ -525,16 +484,5 @@ public final class Instances extends MachineReadings {
 
     public static DoubleStream parallel(DoubleStream stream) {
         return WorldThread.here() == null ? stream.parallel() : stream;
-    }
-
-    /** Whether {@code taken} came to hold in time; no other step comes between where it does at once. */
-    private static boolean until(Surroundings here, BooleanSupplier taken, long nanos) {
-        return taken.getAsBoolean() || here.await(once(taken), nanos);
-    }
-
-    /** A condition that, once it has held, holds: what it takes it takes once. */
-    private static BooleanSupplier once(BooleanSupplier taken) {
-        boolean[] held = new boolean[1];
-        return () -> held[0] |= !held[0] && taken.getAsBoolean();
     }
 }

@@ -11,10 +11,15 @@ public final class Monitors {
 
     private static final class Waiting {
         private final Object monitor;
+        private final Object process = Statics.current();
         private volatile boolean told;
 
         private Waiting(Object monitor) {
             this.monitor = monitor;
+        }
+
+        private boolean isHere() {
+            return process == Statics.current();
         }
     }
 
@@ -30,14 +35,14 @@ public final class Monitors {
     }
 
     /** @param nanos of virtual time at most */
-    static void await(Surroundings here, Object monitor, long nanos) {
+    static void await(Surroundings here, Object monitor, long nanos) throws InterruptedException {
         requireHeld(monitor);
         Waiting mine = new Waiting(monitor);
         synchronized (WAITING) {
             WAITING.add(mine);
         }
         try {
-            here.awaitIn(monitor, () -> mine.told, nanos);
+            ThreadSignals.awaitIn(here, monitor, () -> mine.told, nanos);
         } finally {
             synchronized (WAITING) {
                 WAITING.remove(mine);
@@ -45,15 +50,17 @@ public final class Monitors {
         }
     }
 
-    /** Tells who has waited longest, or all. */
+    /** Tells all, or who has waited longest: in this process if any does, for a static monitor is also that of processes that have crashed. */
     static void tell(Object monitor, boolean all) {
         requireHeld(monitor);
         synchronized (WAITING) {
+            Waiting first = null;
             for (Waiting one : WAITING) {
                 if (one.monitor != monitor || one.told) continue;
-                one.told = true;
-                if (!all) return;
+                if (all) one.told = true;
+                else if (first == null || !first.isHere() && one.isHere()) first = one;
             }
+            if (first != null) first.told = true;
         }
     }
 

@@ -9,27 +9,30 @@ public final class Parking {
     private Parking() {}
 
     public static void park() {
-        if (Thread.currentThread() instanceof WorldThread me) me.park(Long.MAX_VALUE);
+        if (Thread.currentThread() instanceof WorldThread me) me.signals().park(me.surroundings(), Long.MAX_VALUE);
         else LockSupport.park();
     }
 
     public static void park(Object blocker) {
-        if (Thread.currentThread() instanceof WorldThread me) me.park(Long.MAX_VALUE);
+        if (Thread.currentThread() instanceof WorldThread me) me.signals().park(me.surroundings(), Long.MAX_VALUE);
         else LockSupport.park(blocker);
     }
 
     public static void parkNanos(long nanos) {
-        if (Thread.currentThread() instanceof WorldThread me) me.park(nanos);
+        if (Thread.currentThread() instanceof WorldThread me) me.signals().park(me.surroundings(), nanos);
         else LockSupport.parkNanos(nanos);
     }
 
     public static void parkNanos(Object blocker, long nanos) {
-        if (Thread.currentThread() instanceof WorldThread me) me.park(nanos);
+        if (Thread.currentThread() instanceof WorldThread me) me.signals().park(me.surroundings(), nanos);
         else LockSupport.parkNanos(blocker, nanos);
     }
 
     public static void unpark(@Nullable Thread thread) {
-        if (thread instanceof WorldThread other) other.permit();
-        else LockSupport.unpark(thread);
+        ThreadSignals signals = thread instanceof WorldThread carrier
+                ? carrier.signals()
+                : thread == null ? null : Started.signals(thread);
+        if (signals == null) LockSupport.unpark(thread);
+        else signals.permit();
     }
 }

@@ -15,9 +15,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import scala.util.control.ControlThrowable;
@@ -28,11 +30,16 @@ import scala.util.control.ControlThrowable;
  */
 final class PoolWork {
 
-    private record Planned(long due, long number, Runnable task) {}
+    private record Planned(long due, long number, Runnable task) {
+        boolean isCancelled() {
+            return task instanceof Future<?> future && future.isCancelled();
+        }
+    }
 
     /** The tasks that one process has given the pool. */
     private static final class Share {
-        private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Runnable> waiting;
+        private final List<ThreadSignals> busy = new ArrayList<>();
         private final ThreadValues.Idle threads = new ThreadValues.Idle();
         private int running;
         private final PriorityQueue<Planned> planned =
@@ -44,31 +51,47 @@ final class PoolWork {
         /** Whether what is planned was dropped too. */
         private boolean dropped;
 
+        /** Whether its threads were interrupted, and whether the pool was told of its end. */
+        private boolean stopped;
+
+        private boolean ended;
+
+        private Share(BlockingQueue<Runnable> waiting) {
+            this.waiting = waiting;
+        }
+
         private boolean isOver() {
-            return shut && running == 0 && planned.isEmpty() && waiting.isEmpty();
+            return shut && running == 0 && waiting.isEmpty() && planned.stream().allMatch(Planned::isCancelled);
         }
     }
 
     private final ThreadPoolExecutor pool;
+
+    /** The queue that the pool was made with. Tasks wait in one like it, but a program may put some into this one itself. */
+    private final BlockingQueue<Runnable> given;
 
     /** How many tasks may wait; then more threads are made, up to the pool's maximum. */
     private final int capacity;
 
     private final Consumer<Runnable> before;
     private final BiConsumer<Runnable, @Nullable Throwable> after;
+    private final Runnable terminated;
     private final Map<Object, Share> shares = new IdentityHashMap<>();
 
     /** The world that the shares belong to; a pool in a static field must not keep it in memory when its run is over. */
     private @Nullable WeakReference<Surroundings> world;
 
-    /** @param before and {@code after}: the pool's own methods around each task */
+    /** @param before and {@code after}: the pool's own methods around each task, as {@code terminated} is that for its end */
     PoolWork(
             ThreadPoolExecutor pool,
-            int capacity,
+            BlockingQueue<Runnable> given,
             Consumer<Runnable> before,
-            BiConsumer<Runnable, @Nullable Throwable> after) {
+            BiConsumer<Runnable, @Nullable Throwable> after,
+            Runnable terminated) {
         this.pool = pool;
-        this.capacity = capacity;
+        this.given = given;
+        this.capacity = given.remainingCapacity();
+        this.terminated = terminated;
         this.before = before;
         this.after = after;
     }
@@ -78,7 +101,12 @@ final class PoolWork {
             shares.clear();
             world = new WeakReference<>(here);
         }
-        return shares.computeIfAbsent(Statics.current(), process -> new Share());
+        return shares.computeIfAbsent(
+                Statics.current(),
+                process -> new Share(
+                        given instanceof PriorityBlockingQueue<Runnable> sorted
+                                ? new PriorityBlockingQueue<>(1, sorted.comparator())
+                                : new LinkedBlockingQueue<>()));
     }
 
     void execute(Surroundings here, Runnable task) {
@@ -98,12 +126,27 @@ final class PoolWork {
     private void begin(Surroundings here, Share share, Runnable task) {
         share.running++;
         here.executor().execute(() -> {
-            share.threads.run(() -> run(() -> around(task)));
+            share.threads.run(() -> {
+                ThreadSignals signals = ThreadSignals.own();
+                if (share.stopped) signals.interrupt();
+                share.busy.add(signals);
+                run(() -> around(task));
+                share.busy.remove(signals);
+            });
             share.done++;
             share.running--;
             Runnable next = share.waiting.poll();
+            // real threads of the pool take theirs from there
+            if (next == null && !given.isEmpty() && pool.getLargestPoolSize() == 0) next = given.poll();
             if (next != null) begin(here, share, next);
+            else endIfOver(share);
         });
+    }
+
+    private void endIfOver(Share share) {
+        if (share.ended || !share.isOver()) return;
+        share.ended = true;
+        run(terminated);
     }
 
     private void around(Runnable task) {
@@ -145,22 +188,43 @@ final class PoolWork {
         share.planned.add(new Planned(here.nanoTime() + Math.clamp(nanos, 0, Long.MAX_VALUE / 4), share.plans++, task));
         here.later(nanos, () -> {
             // a busy machine takes up several of these in any order
-            if (!share.dropped) offer(here, share, share.planned.remove().task());
+            if (share.dropped) return;
+            Planned due = share.planned.remove();
+            if (due.isCancelled()) endIfOver(share);
+            else offer(here, share, due.task());
         });
     }
 
     void shutdown(Surroundings here) {
-        share(here).shut = true;
-    }
-
-    List<Runnable> shutdownNow(Surroundings here) {
         Share share = share(here);
         share.shut = true;
-        share.dropped = true;
-        share.planned.clear();
+        endIfOver(share);
+    }
+
+    /** The tasks for later, the next first. */
+    List<Runnable> planned(Surroundings here) {
+        PriorityQueue<Planned> planned = share(here).planned;
+        return planned.stream().sorted(planned.comparator()).map(Planned::task).toList();
+    }
+
+    /** Drops all tasks that have not begun, and returns them. */
+    List<Runnable> drop(Surroundings here) {
+        Share share = share(here);
         List<Runnable> left = new ArrayList<>();
         share.waiting.drainTo(left);
+        left.addAll(planned(here));
+        share.dropped = true;
+        share.planned.clear();
+        shutdown(here);
         return left;
+    }
+
+    /** The same, and interrupts the others. */
+    List<Runnable> shutdownNow(Surroundings here) {
+        Share share = share(here);
+        share.stopped = true;
+        share.busy.forEach(ThreadSignals::interrupt);
+        return drop(here);
     }
 
     boolean isShutdown(Surroundings here) {
@@ -171,14 +235,14 @@ final class PoolWork {
         return share(here).isOver();
     }
 
-    boolean awaitTermination(Surroundings here, long nanos) {
-        return here.await(share(here)::isOver, nanos);
+    boolean awaitTermination(Surroundings here, long nanos) throws InterruptedException {
+        return isTerminated(here) || ThreadSignals.awaitTogether(here, share(here)::isOver, nanos);
     }
 
     /** Waits until nothing is under way, whatever is planned for later. */
     boolean awaitRest(Surroundings here, long nanos) {
         Share share = share(here);
-        return here.await(() -> share.running == 0, nanos);
+        return here.awaitTogether(() -> share.running == 0, nanos);
     }
 
     BlockingQueue<Runnable> queue(Surroundings here) {
@@ -200,7 +264,7 @@ final class PoolWork {
         List<Future<T>> futures = new ArrayList<>();
         for (Callable<T> task : tasks) futures.add(pool.submit(task));
         if (!here.await(() -> futures.stream().allMatch(Future::isDone), nanos))
-            futures.forEach(future -> future.cancel(false));
+            futures.forEach(future -> future.cancel(true));
         return futures;
     }
 
@@ -213,7 +277,7 @@ final class PoolWork {
                 () -> futures.stream().anyMatch(PoolWork::succeeded)
                         || futures.stream().allMatch(Future::isDone),
                 nanos);
-        futures.forEach(future -> future.cancel(false));
+        futures.forEach(future -> future.cancel(true));
         if (!over) throw new TimeoutException();
         for (Future<T> future : futures) if (succeeded(future)) return future.get();
         return futures.getLast().get();
@@ -223,22 +287,50 @@ final class PoolWork {
         return future.state() == Future.State.SUCCESS;
     }
 
-    /** A task that is never interrupted: the thread that runs it belongs to the world. */
+    /** A task that interrupts the simulated thread which runs it, and not its carrier. */
     static class Task<T extends @Nullable Object> extends FutureTask<T> {
+
+        private @Nullable ThreadSignals runner;
+
         Task(Callable<T> task) {
             super(task);
         }
 
         @Override
+        public void run() {
+            running(() -> {
+                super.run();
+                return true;
+            });
+        }
+
+        @Override
+        protected boolean runAndReset() {
+            return running(super::runAndReset);
+        }
+
+        private boolean running(BooleanSupplier work) {
+            if (WorldThread.here() != null) runner = ThreadSignals.own();
+            try {
+                return work.getAsBoolean();
+            } finally {
+                runner = null;
+            }
+        }
+
+        @Override
         public boolean cancel(boolean mayInterrupt) {
-            return super.cancel(mayInterrupt && WorldThread.here() == null);
+            ThreadSignals simulated = runner;
+            boolean cancelled = super.cancel(mayInterrupt && simulated == null);
+            if (cancelled && mayInterrupt && simulated != null) simulated.interrupt();
+            return cancelled;
         }
 
         /** Waits in virtual time, whoever asks. */
         @Override
         public T get() throws InterruptedException, ExecutionException, CancellationException {
             Surroundings here = WorldThread.here();
-            if (here != null) here.awaitTogether(this::isDone, Long.MAX_VALUE);
+            if (here != null && !isDone()) ThreadSignals.awaitTogether(here, this::isDone, Long.MAX_VALUE);
             return super.get();
         }
     }

@@ -9,12 +9,13 @@ final class ScalaWait {
 
     private ScalaWait() {}
 
-    static void until(Surroundings here, Object awaitable, Object atMost) throws TimeoutException {
+    static void until(Surroundings here, Object awaitable, Object atMost)
+            throws InterruptedException, TimeoutException {
         if (!(awaitable instanceof Future<?> future) || !(atMost instanceof Duration limit))
             throw here.leak("a wait for a " + awaitable.getClass().getName());
         if (future.isCompleted()) return;
         long nanos = limit.isFinite() ? limit.toNanos() : Long.MAX_VALUE;
-        if (!here.awaitTogether(future::isCompleted, nanos))
+        if (!ThreadSignals.awaitTogether(here, future::isCompleted, nanos))
             throw new TimeoutException("Future timed out after [" + limit + "]");
     }
 }

@@ -123,22 +123,23 @@ public final class Seam {
         public static void sleep(Duration time) throws InterruptedException {
             Surroundings here = WorldThread.here();
             if (here == null) Thread.sleep(time);
-            else here.await(() -> false, TimeUnit.NANOSECONDS.convert(time));
+            else ThreadSignals.await(here, () -> false, TimeUnit.NANOSECONDS.convert(time));
         }
 
         public static void sleep(long millis, int nanos) throws InterruptedException {
             Surroundings here = WorldThread.here();
-            if (here == null) Thread.sleep(millis, nanos);
+            if (here == null || millis < 0) Thread.sleep(millis, nanos);
             else
-                here.await(
+                ThreadSignals.await(
+                        here,
                         () -> false,
                         TimeUnit.NANOSECONDS.convert(Duration.ofMillis(millis).plusNanos(nanos)));
         }
 
         public static void sleep(long millis) throws InterruptedException {
             Surroundings here = WorldThread.here();
-            if (here == null) Thread.sleep(millis);
-            else here.await(() -> false, TimeUnit.MILLISECONDS.toNanos(millis));
+            if (here == null || millis < 0) Thread.sleep(millis);
+            else ThreadSignals.await(here, () -> false, TimeUnit.MILLISECONDS.toNanos(millis));
         }
 
         public static Thread startVirtualThread(Runnable work) {
@@ -365,7 +366,7 @@ public final class Seam {
     // ---- at the start of methods of Akka and Scala
 
     /** At the start of {@code scala.concurrent.Await}'s methods: {@code awaitable} is complete afterwards, or it throws. */
-    public static void awaiting(Object awaitable, Object atMost) throws TimeoutException {
+    public static void awaiting(Object awaitable, Object atMost) throws InterruptedException, TimeoutException {
         Surroundings here = WorldThread.here();
         if (here != null) ScalaWait.until(here, awaitable, atMost);
     }

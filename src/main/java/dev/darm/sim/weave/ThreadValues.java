@@ -30,6 +30,7 @@ public final class ThreadValues {
         public void run(Runnable work) {
             ThreadValues thread = threads.isEmpty() ? new ThreadValues() : threads.pop();
             thread.run(work);
+            thread.signals.clear();
             threads.push(thread);
         }
     }
@@ -40,6 +41,7 @@ public final class ThreadValues {
     private static final class Fields {
         static final VarHandle OWN = field("threadLocals");
         static final VarHandle INHERITED = field("inheritableThreadLocals");
+        static final VarHandle INTERRUPTED = field("interrupted");
 
         private static VarHandle field(String name) {
             try {
@@ -58,14 +60,16 @@ public final class ThreadValues {
     private static final Map<Thread, Long> OF_THREADS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private long number;
+    private ThreadSignals signals;
     private @Nullable Object own;
     private @Nullable Object inherited;
 
     public ThreadValues() {
-        this(NUMBERS.getAndIncrement());
+        this(NUMBERS.getAndIncrement(), new ThreadSignals());
     }
 
-    private ThreadValues(long number) {
+    private ThreadValues(long number, ThreadSignals signals) {
+        this.signals = signals;
         this.number = number;
     }
 
@@ -82,10 +86,19 @@ public final class ThreadValues {
     }
 
     /** Those of a thread that was made and is not started: what it has inherited from its maker. */
-    static ThreadValues of(Thread thread) {
-        ThreadValues values = new ThreadValues(id(thread));
+    static ThreadValues of(Thread thread, ThreadSignals signals) {
+        ThreadValues values = new ThreadValues(id(thread), signals);
         values.inherited = Fields.INHERITED.get(thread);
         return values;
+    }
+
+    /** The flag of a thread that is not started, whatever its class makes of the methods. */
+    static boolean isInterrupted(Thread thread) {
+        return (boolean) Fields.INTERRUPTED.getVolatile(thread);
+    }
+
+    static void setInterrupted(Thread thread, boolean flag) {
+        Fields.INTERRUPTED.setVolatile(thread, flag);
     }
 
     /** Does {@code work} as this thread. */
@@ -100,7 +113,10 @@ public final class ThreadValues {
 
     private void exchange() {
         Thread carrier = Thread.currentThread();
-        if (carrier instanceof WorldThread ours) number = ours.carry(number);
+        if (carrier instanceof WorldThread ours) {
+            number = ours.carry(number);
+            signals = ours.carry(signals);
+        }
         own = Fields.OWN.getAndSet(carrier, own);
         inherited = Fields.INHERITED.getAndSet(carrier, inherited);
     }

@@ -191,7 +191,7 @@ final class Weaver implements ClassFileTransformer {
     private static boolean needsCode(String name, ConstantPool pool, boolean application) {
         if (name.equals(GLOBAL_CONTEXT) || Hooks.any(name) || IO.contains(name)) return true;
         return pool.mentions(SOUGHT, Instances.NAMES)
-                || OwnThreads.any(pool)
+                || Heirs.any(pool)
                 || pool.hasStatics(!application)
                 || application && pool.mentions(CLOCKS, List.of());
     }
@@ -390,7 +390,7 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static boolean isStartOfParent(InvokeInstruction call) {
-        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals(OwnThreads.THREAD + ".start()V");
+        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals("java/lang/Thread.start()V");
     }
 
     private static boolean isNewSecureRandom(InvokeInstruction call) {

@@ -13,7 +13,12 @@ final class WorldCondition implements Condition {
 
     private final Lock lock;
     private final IntSupplier holdCount;
-    private final List<boolean[]> waiting = new ArrayList<>();
+    private final List<Sleeper> waiting = new ArrayList<>();
+
+    private static final class Sleeper {
+        private final Object process = Statics.current();
+        private boolean told;
+    }
 
     /** @param holdCount how often the thread that asks holds {@code lock} */
     WorldCondition(Lock lock, IntSupplier holdCount) {
@@ -22,59 +27,84 @@ final class WorldCondition implements Condition {
     }
 
     @Override
-    public long awaitNanos(long nanos) {
-        Surroundings here = WorldThread.here();
-        if (here == null) throw new IllegalStateException("a condition of a simulated world, outside of it");
-        requireHeld();
+    public long awaitNanos(long nanos) throws InterruptedException {
+        Surroundings here = here();
+        ThreadSignals.check();
         long from = here.nanoTime();
-        boolean[] told = new boolean[1];
-        waiting.add(told);
-        int holds = holdCount.getAsInt();
-        for (int i = 0; i < holds; i++) lock.unlock();
+        Sleeper me = new Sleeper();
+        int holds = release(me);
         try {
-            here.await(() -> told[0], nanos);
+            ThreadSignals.await(here, () -> me.told, nanos);
         } finally {
-            for (int i = 0; i < holds; i++) Instances.lock(lock);
-            waiting.remove(told);
+            retake(me, holds);
         }
         long left = nanos - (here.nanoTime() - from);
-        return told[0] ? Math.max(1, left) : Math.min(0, left);
-    }
-
-    @Override
-    public void await() {
-        awaitNanos(Long.MAX_VALUE);
+        return me.told ? Math.max(1, left) : Math.min(0, left);
     }
 
     @Override
     public void awaitUninterruptibly() {
-        await();
+        Surroundings here = here();
+        Sleeper me = new Sleeper();
+        int holds = release(me);
+        try {
+            here.await(() -> me.told, Long.MAX_VALUE);
+        } finally {
+            retake(me, holds);
+        }
+    }
+
+    private static Surroundings here() {
+        Surroundings here = WorldThread.here();
+        if (here == null) throw new IllegalStateException("a condition of a simulated world, outside of it");
+        return here;
+    }
+
+    /** Returns how often the lock was held. */
+    private int release(Sleeper me) {
+        requireHeld();
+        waiting.add(me);
+        int holds = holdCount.getAsInt();
+        for (int i = 0; i < holds; i++) lock.unlock();
+        return holds;
+    }
+
+    private void retake(Sleeper me, int holds) {
+        waiting.remove(me);
+        for (int i = 0; i < holds; i++) Instances.lock(lock);
     }
 
     @Override
-    public boolean await(long time, TimeUnit unit) {
+    public void await() throws InterruptedException {
+        awaitNanos(Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
         return awaitNanos(unit.toNanos(time)) > 0;
     }
 
     @Override
-    public boolean awaitUntil(Date deadline) {
+    public boolean awaitUntil(Date deadline) throws InterruptedException {
         return await(deadline.getTime() - Seam.Systems.currentTimeMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** One of this process goes first, as in {@link Monitors#tell}. */
     @Override
     public void signal() {
         requireHeld();
-        for (boolean[] told : waiting) {
-            if (told[0]) continue;
-            told[0] = true;
-            return;
-        }
+        List<Sleeper> untold = waiting.stream().filter(one -> !one.told).toList();
+        untold.stream()
+                .filter(one -> one.process == Statics.current())
+                .findFirst()
+                .or(() -> untold.stream().findFirst())
+                .ifPresent(one -> one.told = true);
     }
 
     @Override
     public void signalAll() {
         requireHeld();
-        for (boolean[] told : waiting) told[0] = true;
+        for (Sleeper one : waiting) one.told = true;
     }
 
     private void requireHeld() {

@@ -56,10 +56,7 @@ public class WorldPool extends ThreadPoolExecutor {
 
     private PoolWork work(BlockingQueue<Runnable> queue) {
         return new PoolWork(
-                this,
-                queue.remainingCapacity(),
-                task -> beforeExecute(Thread.currentThread(), task),
-                this::afterExecute);
+                this, queue, task -> beforeExecute(Thread.currentThread(), task), this::afterExecute, this::terminated);
     }
 
     @Override
@@ -154,6 +151,12 @@ public class WorldPool extends ThreadPoolExecutor {
     public BlockingQueue<Runnable> getQueue() {
         Surroundings here = WorldThread.here();
         return here == null ? super.getQueue() : work.queue(here);
+    }
+
+    @Override
+    public boolean remove(Runnable task) {
+        Surroundings here = WorldThread.here();
+        return here == null ? super.remove(task) : work.queue(here).remove(task);
     }
 
     @Override

@@ -22,8 +22,10 @@ public class WorldThread extends Thread {
     private final Surroundings surroundings;
     private final HeldLocks held = new HeldLocks();
 
-    /** Whether somebody let the thread go on where it parks, or parks next. */
-    private volatile boolean permitted;
+    /** Those of the simulated thread which it carries, and the process of that. */
+    private ThreadSignals signals = new ThreadSignals();
+
+    private @Nullable Object process;
 
     /** Throws what unwinds the thread's stack, once it is given up. */
     private volatile @Nullable Runnable unwinding;
@@ -54,14 +56,34 @@ public class WorldThread extends Thread {
         return held;
     }
 
-    /** Waits for {@link #permit}, in virtual time. */
-    final void park(long nanos) {
-        surroundings.await(() -> permitted, nanos);
-        permitted = false;
+    final ThreadSignals signals() {
+        return signals;
     }
 
-    final void permit() {
-        permitted = true;
+    /** A program may keep a carrier longer than that carries its thread. */
+    final @Nullable ThreadSignals signalsInThisProcess() {
+        return process == Statics.current() || this == Thread.currentThread() ? signals : null;
+    }
+
+    /** The calling thread, which is this one, takes up {@code next}; returns those that it had. */
+    final ThreadSignals carry(ThreadSignals next) {
+        ThreadSignals before = signals;
+        before.leave();
+        signals = next;
+        process = Statics.current();
+        next.enter();
+        return before;
+    }
+
+    /** The calling thread, which is this one, begins to wait within its step. */
+    public final void pause() {
+        held.refresh();
+        signals.leave();
+    }
+
+    /** The same when it goes on. */
+    protected final void goOn() {
+        signals.enter();
     }
 
     /**

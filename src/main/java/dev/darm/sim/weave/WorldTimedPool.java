@@ -8,6 +8,7 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.RunnableScheduledFuture;
@@ -22,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 public class WorldTimedPool extends ScheduledThreadPoolExecutor {
 
     private final PoolWork work = new PoolWork(
-            this, Integer.MAX_VALUE, task -> beforeExecute(Thread.currentThread(), task), this::afterExecute);
+            this,
+            new LinkedBlockingQueue<>(),
+            task -> beforeExecute(Thread.currentThread(), task),
+            this::afterExecute,
+            this::terminated);
 
     public WorldTimedPool(int threads) {
         super(threads);
@@ -65,8 +70,11 @@ public class WorldTimedPool extends ScheduledThreadPoolExecutor {
         @Override
         public void run() {
             if (period == 0) super.run();
-            else if (!isShutdown() && runAndReset() && !isShutdown())
-                plan(period > 0 ? due + period : here.nanoTime() - period);
+            else if (isShutdown()) cancel(false);
+            else if (runAndReset()) {
+                if (isShutdown()) cancel(false);
+                else plan(period > 0 ? due + period : here.nanoTime() - period);
+            }
         }
 
         @Override
@@ -102,14 +110,14 @@ public class WorldTimedPool extends ScheduledThreadPoolExecutor {
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long first, long period, TimeUnit unit) {
         Surroundings here = WorldThread.here();
-        if (here == null) return super.scheduleAtFixedRate(task, first, period, unit);
+        if (here == null || period <= 0) return super.scheduleAtFixedRate(task, first, period, unit);
         return new Planned<>(here, Executors.callable(task), unit.toNanos(first), unit.toNanos(period));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long pause, TimeUnit unit) {
         Surroundings here = WorldThread.here();
-        if (here == null) return super.scheduleWithFixedDelay(task, first, pause, unit);
+        if (here == null || pause <= 0) return super.scheduleWithFixedDelay(task, first, pause, unit);
         return new Planned<>(here, Executors.callable(task), unit.toNanos(first), -unit.toNanos(pause));
     }
 
@@ -130,9 +138,7 @@ public class WorldTimedPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public void execute(Runnable task) {
-        Surroundings here = WorldThread.here();
-        if (here == null) super.execute(task);
-        else work.execute(here, task);
+        schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -186,8 +192,16 @@ public class WorldTimedPool extends ScheduledThreadPoolExecutor {
     @Override
     public void shutdown() {
         Surroundings here = WorldThread.here();
-        if (here == null) super.shutdown();
-        else work.shutdown(here);
+        if (here == null) {
+            super.shutdown();
+            return;
+        }
+        for (Runnable task : work.planned(here))
+            if (task instanceof Planned<?> planned
+                    && (planned.isPeriodic()
+                            || !getExecuteExistingDelayedTasksAfterShutdownPolicy()
+                                    && planned.getDelay(TimeUnit.NANOSECONDS) > 0)) planned.cancel(false);
+        work.shutdown(here);
     }
 
     @Override

@@ -16,11 +16,12 @@ public class WorldTimer extends Timer {
     /** An exception ends a timer, as it ends its thread. */
     private final PoolWork thread = new PoolWork(
             new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>()),
-            Integer.MAX_VALUE,
+            new LinkedBlockingQueue<>(),
             task -> {},
             (task, failure) -> {
                 if (failure != null) cancel();
-            });
+            },
+            () -> {});
 
     public WorldTimer() {
         endRealThread();
@@ -85,7 +86,7 @@ public class WorldTimer extends Timer {
     public void cancel() {
         Surroundings here = WorldThread.here();
         if (here == null) super.cancel();
-        else thread.shutdownNow(here);
+        else thread.drop(here);
     }
 
     private static long in(long delay) {

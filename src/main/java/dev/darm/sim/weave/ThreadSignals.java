@@ -1,0 +1,135 @@
+package dev.darm.sim.weave;
+
+import java.lang.ref.WeakReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The interrupt and the permit of one simulated thread. While the thread runs, its carrier has the interrupt too, for the JDK looks there; while it
+ * waits or lets another run on that carrier, it is here only.
+ */
+final class ThreadSignals {
+
+    /** The thread that the program has made, if it has; that has the flag then. */
+    private final @Nullable WeakReference<Thread> made;
+
+    private volatile boolean interrupted;
+    private volatile boolean permitted;
+
+    /** Whether the carrier was given the flag. */
+    private boolean lent;
+
+    ThreadSignals() {
+        made = null;
+    }
+
+    ThreadSignals(Thread thread) {
+        made = new WeakReference<>(thread);
+    }
+
+    /** Those of the calling thread, which is one of a world. */
+    static ThreadSignals own() {
+        return ((WorldThread) Thread.currentThread()).signals();
+    }
+
+    /** Those of {@code thread}; null where it is none of the running process. */
+    static @Nullable ThreadSignals of(Thread thread) {
+        return thread instanceof WorldThread carrier ? carrier.signalsInThisProcess() : Started.signals(thread);
+    }
+
+    private boolean isSet() {
+        return made != null && made.get() instanceof Thread thread ? ThreadValues.isInterrupted(thread) : interrupted;
+    }
+
+    private void set(boolean flag) {
+        if (made != null && made.get() instanceof Thread thread) ThreadValues.setInterrupted(thread, flag);
+        else interrupted = flag;
+    }
+
+    /** The thread goes on, on the calling one. */
+    void enter() {
+        lent = isSet();
+        if (lent) Thread.currentThread().interrupt();
+    }
+
+    /** The calling thread stops carrying it for now. */
+    void leave() {
+        boolean carried = Thread.interrupted();
+        if (carried != lent) set(carried);
+        lent = false;
+    }
+
+    void interrupt() {
+        set(true);
+        if (Thread.currentThread() instanceof WorldThread me && me.signals() == this) enter();
+    }
+
+    /** As a pool does between two tasks of a thread, which does not run. */
+    void clear() {
+        if (interrupted) interrupted = false;
+    }
+
+    void permit() {
+        permitted = true;
+    }
+
+    /** Waits for {@link #permit} or an interrupt, in virtual time. */
+    void park(Surroundings here, long nanos) {
+        Thread carrier = Thread.currentThread();
+        settle();
+        here.await(() -> permitted || isSet() || carrier.isInterrupted(), nanos);
+        permitted = false;
+    }
+
+    private void settle() {
+        leave();
+        enter();
+    }
+
+    /** Throws where the calling thread is interrupted, which it then is no longer. */
+    static void check() throws InterruptedException {
+        ThreadSignals own = own();
+        own.leave();
+        if (!own.isSet()) return;
+        own.set(false);
+        throw new InterruptedException();
+    }
+
+    /** {@link Surroundings#await} for a wait that an interrupt ends. */
+    static boolean await(Surroundings here, BooleanSupplier done, long nanos) throws InterruptedException {
+        check();
+        if (done.getAsBoolean()) return true;
+        here.await(orInterrupted(done), nanos);
+        return held(done);
+    }
+
+    /** The same for {@link Surroundings#awaitTogether}. */
+    static boolean awaitTogether(Surroundings here, BooleanSupplier done, long nanos) throws InterruptedException {
+        check();
+        if (done.getAsBoolean()) return true;
+        here.awaitTogether(orInterrupted(done)::getAsBoolean, nanos);
+        return held(done);
+    }
+
+    /** The same for {@link Surroundings#awaitIn}. The flag of a carrier comes and goes there by real time, so it ends no wait. */
+    static void awaitIn(Surroundings here, Object monitor, BooleanSupplier done, long nanos)
+            throws InterruptedException {
+        check();
+        ThreadSignals own = own();
+        here.awaitIn(monitor, () -> done.getAsBoolean() || own.isSet(), nanos);
+        held(done);
+    }
+
+    /** The JDK's own futures interrupt the carrier. */
+    private static BooleanSupplier orInterrupted(BooleanSupplier done) {
+        ThreadSignals own = own();
+        Thread carrier = Thread.currentThread();
+        return () -> done.getAsBoolean() || own.isSet() || carrier.isInterrupted();
+    }
+
+    private static boolean held(BooleanSupplier done) throws InterruptedException {
+        if (done.getAsBoolean()) return true;
+        check();
+        return false;
+    }
+}

@@ -1,0 +1,297 @@
+package dev.darm.sim.like;
+
+import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ActorSystem;
+import dev.darm.sim.SimulatedCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.DelayQueue;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Small programs with threads and pools give in the simulator what they give on real threads. */
+@Tag("simulated")
+class LikeRealThreadsTest {
+
+    private static final Map<String, Callable<Object>> PROGRAMS = new TreeMap<>();
+    private static final Map<String, String> SIMULATED = new TreeMap<>();
+    private static final String LOCAL = "akka.actor.provider = local";
+    private static final Object LOCK = new Object();
+
+    private interface Waiting {
+        void run() throws Exception;
+    }
+
+    private static final class OwnLatch extends CountDownLatch {
+        OwnLatch() {
+            super(1);
+        }
+    }
+
+    private record Job(int rank, List<Integer> order) implements Runnable, Comparable<Job> {
+        @Override
+        public void run() {
+            order.add(rank);
+        }
+
+        @Override
+        public int compareTo(Job other) {
+            return Integer.compare(rank, other.rank);
+        }
+    }
+
+    private record Due(long at) implements Delayed {
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return unit.convert(at - System.nanoTime(), NANOSECONDS);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return Long.compare(at, ((Due) other).at);
+        }
+    }
+
+    private static final class Worker extends Thread {
+        @Override
+        public void run() {
+            while (!isInterrupted()) {
+                try {
+                    Thread.sleep(Duration.ofHours(1));
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+    }
+
+    static {
+        interrupted("sleep", () -> Thread.sleep(Duration.ofHours(1)));
+        interrupted("take", () -> new LinkedBlockingQueue<>().take());
+        interrupted("get", () -> new CompletableFuture<>().get());
+        interrupted("acquire", () -> new Semaphore(0).acquire());
+        interrupted("a latch of its own class", () -> new OwnLatch().await());
+        interrupted("wait", () -> {
+            Object monitor = new Object();
+            synchronized (monitor) {
+                while (true) monitor.wait();
+            }
+        });
+        interrupted("a condition", () -> {
+            ReentrantLock lock = new ReentrantLock();
+            Condition never = lock.newCondition();
+            lock.lock();
+            try {
+                while (true) never.await();
+            } finally {
+                lock.unlock();
+            }
+        });
+        PROGRAMS.put("a worker of its own class ends at an interrupt", () -> {
+            Worker worker = new Worker();
+            worker.start();
+            Thread.sleep(20);
+            worker.interrupt();
+            return worker.join(Duration.ofMinutes(1));
+        });
+        PROGRAMS.put("the flag of a thread ends with it", () -> {
+            started(() -> Thread.currentThread().interrupt()).join();
+            CompletableFuture<Boolean> next = new CompletableFuture<>();
+            started(() -> next.complete(Thread.currentThread().isInterrupted()));
+            return next.get();
+        });
+        PROGRAMS.put("shutdownNow and cancel interrupt", () -> {
+            ExecutorService pool = Executors.newFixedThreadPool(2);
+            CountDownLatch begun = new CountDownLatch(2);
+            BlockingQueue<String> ends = new LinkedBlockingQueue<>();
+            Callable<Boolean> task = () -> ends.add(outcome(() -> {
+                begun.countDown();
+                Thread.sleep(Duration.ofHours(1));
+            }));
+            Future<Boolean> first = pool.submit(task);
+            Future<Boolean> second = pool.submit(task);
+            begun.await();
+            first.cancel(true);
+            String cancelled = ends.take() + " " + second.isDone();
+            pool.shutdownNow();
+            return cancelled + " " + pool.awaitTermination(1, MINUTES) + " " + ends;
+        });
+        PROGRAMS.put("a started thread is unparked", () -> {
+            Thread parked = started(LockSupport::park);
+            Thread.sleep(20);
+            LockSupport.unpark(parked);
+            return parked.join(Duration.ofMinutes(1));
+        });
+        PROGRAMS.put("a handler hears of an exception", () -> {
+            CompletableFuture<String> heard = new CompletableFuture<>();
+            Thread failing = new Thread(() -> Integer.parseInt("x"));
+            failing.setUncaughtExceptionHandler((thread, e) -> heard.complete(e.toString()));
+            failing.start();
+            return heard.get(1, MINUTES);
+        });
+        PROGRAMS.put("a future of its own class", () -> {
+            var task = new FutureTask<>(() -> "done") {};
+            started(() -> {
+                Thread.sleep(20);
+                task.run();
+            });
+            return task.get(1, MINUTES);
+        });
+        PROGRAMS.put("a timed pool keeps the order and waits for nothing that is called off", () -> {
+            ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor();
+            List<Integer> order = new CopyOnWriteArrayList<>();
+            Future<?> first = pool.submit(new Job(1, order));
+            pool.execute(new Job(2, order));
+            pool.schedule(new Job(3, order), 1, HOURS).cancel(false);
+            Future<?> again = pool.scheduleAtFixedRate(new Job(4, order), 1, 1, HOURS);
+            pool.shutdown();
+            return pool.awaitTermination(1, MINUTES) + " " + order + " " + first.isDone() + " " + again.isCancelled();
+        });
+        PROGRAMS.put("a pool goes by its queue and tells of its end", () -> {
+            CountDownLatch go = new CountDownLatch(1);
+            CountDownLatch ended = new CountDownLatch(1);
+            ThreadPoolExecutor pool = new ThreadPoolExecutor(1, 1, 0, MILLISECONDS, new PriorityBlockingQueue<>()) {
+                @Override
+                protected void terminated() {
+                    ended.countDown();
+                }
+            };
+            List<Integer> order = new CopyOnWriteArrayList<>();
+            pool.execute(() -> outcome(go::await));
+            for (int rank : List.of(3, 1, 4, 2)) pool.execute(new Job(rank, order));
+            pool.remove(new Job(4, order));
+            pool.shutdown();
+            go.countDown();
+            return ended.await(1, MINUTES) + " " + order;
+        });
+        PROGRAMS.put("what is due and what is done can be taken", () -> {
+            DelayQueue<Due> queue = new DelayQueue<>();
+            queue.add(new Due(System.nanoTime() + HOURS.toNanos(1)));
+            Due soon = new Due(System.nanoTime() + MILLISECONDS.toNanos(40));
+            started(() -> queue.add(soon));
+            try (ExecutorService pool = Executors.newFixedThreadPool(1)) {
+                ExecutorCompletionService<Boolean> service = new ExecutorCompletionService<>(pool);
+                Future<Boolean> handed = service.submit(() -> queue.take().equals(soon));
+                return service.take().equals(handed) + " " + handed.get();
+            }
+        });
+    }
+
+    private static void interrupted(String name, Waiting wait) {
+        PROGRAMS.put("an interrupt ends " + name, () -> {
+            CompletableFuture<String> end = new CompletableFuture<>();
+            Thread waiting = started(() -> end.complete(outcome(wait) + " " + Thread.interrupted()));
+            Thread.sleep(20);
+            waiting.interrupt();
+            return end.get(1, MINUTES);
+        });
+    }
+
+    private static Thread started(Waiting work) {
+        Thread thread = new Thread(() -> outcome(work));
+        thread.start();
+        return thread;
+    }
+
+    private static String outcome(Waiting work) {
+        try {
+            work.run();
+            return "returned";
+        } catch (Exception e) {
+            return e.getClass().getSimpleName();
+        }
+    }
+
+    @BeforeAll
+    static void simulate() {
+        try (SimulatedCluster cluster = SimulatedCluster.named("threads")
+                .program("n1", arguments -> {
+                    ActorSystem.create("threads");
+                    for (Map.Entry<String, Callable<Object>> program : PROGRAMS.entrySet())
+                        SIMULATED.put(
+                                program.getKey(),
+                                String.valueOf(program.getValue().call()));
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(Duration.ofMinutes(1));
+        }
+    }
+
+    static Stream<String> names() {
+        return PROGRAMS.keySet().stream();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("names")
+    void aProgramGivesInTheSimulatorWhatItGivesOnRealThreads(String name) throws Exception {
+        assertThat(SIMULATED)
+                .containsEntry(
+                        name,
+                        String.valueOf(
+                                Objects.requireNonNull(PROGRAMS.get(name)).call()));
+    }
+
+    @Test
+    void aThreadOfAProcessThatHasCrashedIsNotTheOneThatIsNotified() {
+        AtomicInteger woken = new AtomicInteger();
+        try (SimulatedCluster cluster = SimulatedCluster.named("threads")
+                .program("n1", arguments -> {
+                    ActorSystem.create("threads");
+                    started(() -> {
+                        synchronized (LOCK) {
+                            while (true) {
+                                LOCK.wait();
+                                woken.incrementAndGet();
+                            }
+                        }
+                    });
+                    Thread.sleep(100);
+                    synchronized (LOCK) {
+                        LOCK.notify();
+                    }
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(Duration.ofSeconds(5));
+            cluster.crash("n1");
+            cluster.restart("n1");
+            cluster.run(Duration.ofSeconds(5));
+        }
+
+        assertThat(woken).hasValue(2);
+    }
+}
