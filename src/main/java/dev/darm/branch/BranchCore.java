@@ -47,8 +47,8 @@ import java.util.function.Predicate;
  * crash the node goes on from what it said. Records of others are durable before they are told on. Sealed segments and
  * anchors lie in logs of their own, which this class writes and syncs itself.
  *
- * <p><b>An empty disk.</b> A node that has no records of its own asks the others first: it may have lost them, and one that
- * wrote anew from sequence 0 would equivocate.
+ * <p><b>An empty or old disk.</b> A node that starts asks the others first: it may have lost records of its own, and one that
+ * used their sequences again would equivocate.
  */
 public final class BranchCore {
 
@@ -129,6 +129,7 @@ public final class BranchCore {
 
     private final Ground ground;
     private final BranchSettings settings;
+    private final TreeSet<String> replicas;
     private final HybridClock clock;
     private final BatchSigner signer;
     private final Anchors anchors;
@@ -136,6 +137,7 @@ public final class BranchCore {
     private final Deque<Ask> asks = new ArrayDeque<>();
     private SortedSet<String> inReach = Collections.emptySortedSet();
     private boolean hasOwn;
+    private boolean wroteHere;
     private boolean greeted;
     private Deadline alone = Deadline.NEVER;
     private Instant started = Instant.EPOCH;
@@ -146,6 +148,7 @@ public final class BranchCore {
     public BranchCore(Ground ground, BranchSettings settings, List<String> known) throws IOException {
         this.ground = ground;
         this.settings = settings;
+        this.replicas = new TreeSet<>(ground.replicas());
         this.clock = new HybridClock(HybridTime.ZERO, settings.maxDrift());
         this.signer = new BatchSigner(ground.key());
         this.anchors = new Anchors(ground.anchors(), ground.key(), ground.chainId(), settings.anchors());
@@ -159,7 +162,7 @@ public final class BranchCore {
                 ground.node(),
                 ground.key().publicKey(),
                 clock,
-                new TreeSet<>(ground.replicas()),
+                new TreeSet<>(replicas),
                 settings,
                 ground.enrolled());
         branches.put(branch, replica);
@@ -219,13 +222,11 @@ public final class BranchCore {
     public void start(Instant now) {
         // after a long pause, or with a wrong clock: what was dated ahead nobody would take
         Duration pause = Duration.between(Instant.ofEpochMilli(clock.last().millis()), now);
-        if (hasOwn && ground.replicas().size() > 1 && pause.abs().compareTo(LONG_PAUSE) > 0)
+        if (hasOwn && replicas.size() > 1 && pause.abs().compareTo(LONG_PAUSE) > 0)
             doubt = Deadline.after(now, settings.aloneAfter());
         // own records that came back from others may be only the first of them
-        boolean wroteHere = anchors.next() > 0;
-        alone = wroteHere || ground.replicas().size() < 2
-                ? Deadline.PASSED
-                : Deadline.after(now, settings.aloneAfter());
+        wroteHere = anchors.next() > 0;
+        alone = replicas.size() < 2 ? Deadline.PASSED : Deadline.after(now, settings.aloneAfter());
         started = now;
     }
 
@@ -267,8 +268,8 @@ public final class BranchCore {
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        if (!ground.replicas().contains(ground.node()))
-            return Optional.of("this node keeps no branches (darm.branch.replicas); these do: " + ground.replicas());
+        if (!replicas.contains(ground.node()))
+            return Optional.of("this node keeps no branches (darm.branch.replicas); these do: " + replicas);
         if (!ground.enrolled().test(ground.key().publicKey()))
             return Optional.of(
                     "this node's key is not enrolled: " + ground.key().publicKey());
@@ -295,7 +296,7 @@ public final class BranchCore {
     }
 
     /**
-     * Whether this node knows what it wrote before, and what time it is. One that has no records of its own waits, for as
+     * Whether this node knows what it wrote before, and what time it is. It waits, for as
      * long as the settings say, until another replica told which branches there are and what is in them. One whose records
      * are much older than its clock, or younger, waits as long for the other nodes to {@linkplain #timeIsAgreed agree}.
      */
@@ -319,9 +320,22 @@ public final class BranchCore {
 
     /** The branches that {@code peer}, another replica, keeps. */
     void greeted(String peer, List<String> names) throws IOException {
-        if (!ground.replicas().contains(peer)) return;
+        if (!replicas.contains(peer)) return;
         for (String name : names) replica(name);
         greeted = true;
+        welcome(peer);
+    }
+
+    private void welcome(String peer) {
+        if (!peer.equals(ground.node())) branches.values().forEach(replica -> replica.sync.welcome(peer));
+    }
+
+    /** Makes {@code node}, which the deployment got after this one's start, a replica; false where it is one, or there is no room. */
+    boolean admit(String node) {
+        if (replicas.size() == BranchSettings.MAX_REPLICAS || !replicas.add(node)) return false;
+        branches.values().forEach(replica -> replica.stability.add(node));
+        welcome(node);
+        return true;
     }
 
     /** The names of the branches here. */
@@ -380,8 +394,10 @@ public final class BranchCore {
         Effects<BranchEntry, Timer, Said> effects = new Effects<>();
         Optional<BranchReplica> replica = replicaOf(message);
         if (replica.isEmpty()) {
-            effects.publish(
-                    new Said.NotTaken(message.from(), "no branch " + message.branch() + " here, and no room for it"));
+            String why = replicas.contains(message.from())
+                    ? "no branch " + message.branch() + " here, and no room for it"
+                    : "it keeps no branches by this node's files (darm.branch.replicas); if it is new, give it a seat or start this node anew";
+            effects.publish(new Said.NotTaken(message.from(), why));
             return effects;
         }
         for (SyncEffect effect : replica.get().sync.on(message, now)) {
@@ -391,16 +407,17 @@ public final class BranchCore {
         return effects;
     }
 
-    /** Whether records from before this node's start have come, so that its own may follow. */
+    /** Whether records from before this node's start have come, so that its own may follow. One that has kept its disk waits longer only for own ones. */
     private boolean isOfThePast(SyncEffect effect, Instant now) {
         return effect instanceof SyncEffect.Keep(List<SignedRecord> records)
                 && now.isBefore(started.plus(LONGEST_RETURN))
-                && records.stream().anyMatch(one -> one.record().time().millis() < started.toEpochMilli());
+                && records.stream()
+                        .anyMatch(one -> one.record().time().millis() < started.toEpochMilli()
+                                && (!wroteHere || ground.own().test(one.record().author())));
     }
 
     private Optional<BranchReplica> replicaOf(SyncMessage message) throws IOException {
-        if (!ground.replicas().contains(message.from()) || !ground.replicas().contains(ground.node()))
-            return Optional.empty();
+        if (!replicas.contains(message.from()) || !replicas.contains(ground.node())) return Optional.empty();
         return replica(message.branch());
     }
 
@@ -431,6 +448,7 @@ public final class BranchCore {
     void inReach(SortedSet<String> nodes) {
         for (String gone : inReach)
             if (!nodes.contains(gone)) branches.values().forEach(replica -> replica.sync.forget(gone));
+        for (String come : nodes) if (!inReach.contains(come) && replicas.contains(come)) welcome(come);
         inReach = new TreeSet<>(nodes);
     }
 

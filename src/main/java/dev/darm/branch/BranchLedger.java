@@ -184,6 +184,7 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private final World world;
     private final String node;
     private final Ground ground;
+    private final boolean onAllNodes;
     private final OpenLog log;
     private final BranchCore core;
     private final LeavesInReplicator heads;
@@ -213,6 +214,8 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
         this.world = WorldExtension.of(context.getSystem());
         this.ground = ground;
         this.node = ground.core().node();
+        this.onAllNodes = settings.replicas() == BranchSettings.Replicas.ALL
+                && settings.nodes().isEmpty();
         this.shell = new Shell<>(node, context, timers, Rang::new, new Hands());
         this.log = new OpenLog(ground.log());
         this.core = new BranchCore(ground.core(), settings, ground.known());
@@ -286,7 +289,10 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
                 if (reply instanceof Validator.Refused(Hash payload, String why))
                     getContext().getLog().warn("the chain does not take the anchor {}: {}", payload.brief(), why);
             }
-            case ValidatorsAre(ValidatorSet validators) -> ground.authors().add(validators);
+            case ValidatorsAre(ValidatorSet validators) -> {
+                ground.authors().add(validators);
+                admitNewNodes();
+            }
             case Rang(Timer timer) -> shell.carryOut(core.rang(timer, world.now()));
             case Tick() -> onTick();
             case Flush() -> flush();
@@ -409,7 +415,16 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             case Said.Submit(var anchor) -> ground.ledger().tell(new Validator.Submit(anchor, heard));
             case Said.Announce(String branch, Leaf head) -> heads.put(branch, head);
             case Said.Caught(Equivocation evidence) ->
-                getContext().getLog().warn("an author of a branch contradicted itself: {}", evidence);
+                getContext()
+                        .getLog()
+                        .warn(
+                                "an author of a branch contradicted itself, {}: its records count in no merge of {}. After a disk was put back from a copy, give it another key"
+                                        + " (docs/operations.md, \"Damage, copies and restoring\"). {}",
+                                ground.authors()
+                                        .name(evidence.one().record().author())
+                                        .orElse("no node of now"),
+                                evidence.one().record().branch(),
+                                evidence);
             case Said.NotTaken(String from, String why) ->
                 getContext().getLog().warn("not taken from {}: {}", from, why);
             case Said.ToPeer told -> {}
@@ -423,6 +438,17 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
     private void onPeers(SortedMap<String, ActorRef<Command>> now) {
         for (String arrived : shell.peers().are(now)) shell.peers().tell(arrived, new Greeting(node, core.names()));
         core.inReach(shell.peers().names());
+        admitNewNodes();
+    }
+
+    /** Where all nodes keep branches, so does one that this node's files did not list yet, once its key is known. */
+    private void admitNewNodes() {
+        if (!onAllNodes) return;
+        for (String peer : shell.peers().names()) {
+            if (ground.authors().keys(peer).isEmpty() || !core.admit(peer)) continue;
+            heads.follow(peer);
+            shell.peers().tell(peer, new Greeting(node, core.names()));
+        }
     }
 
     private void readOn() {

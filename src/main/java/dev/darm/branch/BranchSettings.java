@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param unsealed how many records of a branch may lie in memory before they are sealed although a replica lacks them
  * @param sync how replicas talk
  * @param maxDrift how far a record's time may be ahead of this node's clock
- * @param aloneAfter how long a node without records of its own waits for another replica before it writes
+ * @param aloneAfter how long a node that starts waits for another replica before it writes
  * @param anchors how roots go into the chain
  */
 public record BranchSettings(

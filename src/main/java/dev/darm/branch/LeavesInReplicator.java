@@ -29,6 +29,7 @@ final class LeavesInReplicator {
 
     private final ActorRef<Replicator.Command> replicator;
     private final ActorRef<Replicator.UpdateResponse<BranchLeaves>> updated;
+    private final ActorRef<Replicator.SubscribeResponse<BranchLeaves>> changed;
     private final String node;
     private final LeafShards shards;
     private final SortedMap<String, String> owners = new TreeMap<>();
@@ -49,13 +50,17 @@ final class LeavesInReplicator {
         @SuppressWarnings("unchecked")
         Class<Replicator.SubscribeResponse<BranchLeaves>> response =
                 (Class<Replicator.SubscribeResponse<BranchLeaves>>) (Class<?>) Replicator.SubscribeResponse.class;
-        for (String replica : replicas) {
-            if (replica.equals(node)) continue;
-            for (int shard = 0; shard < shards.count(); shard++) owners.put(shards.key(replica, shard), replica);
+        this.changed = context.messageAdapter(response, change -> told.apply(owner(change), heads(change)));
+        for (String replica : replicas) if (!replica.equals(node)) follow(replica);
+    }
+
+    /** From now on the actor is told of the heads of {@code replica}, another node. */
+    void follow(String replica) {
+        for (int shard = 0; shard < shards.count(); shard++) {
+            String key = shards.key(replica, shard);
+            owners.put(key, replica);
+            replicator.tell(new Replicator.Subscribe<>(new HeadsKey(key), changed));
         }
-        ActorRef<Replicator.SubscribeResponse<BranchLeaves>> changed =
-                context.messageAdapter(response, change -> told.apply(owner(change), heads(change)));
-        for (String key : owners.keySet()) replicator.tell(new Replicator.Subscribe<>(new HeadsKey(key), changed));
     }
 
     private String owner(Replicator.SubscribeResponse<BranchLeaves> change) {
@@ -63,9 +68,7 @@ final class LeavesInReplicator {
     }
 
     private static BranchLeaves heads(Replicator.SubscribeResponse<BranchLeaves> change) {
-        return change instanceof Replicator.Changed<BranchLeaves> changed
-                ? changed.get(changed.key())
-                : BranchLeaves.EMPTY;
+        return change instanceof Replicator.Changed<BranchLeaves> now ? now.get(now.key()) : BranchLeaves.EMPTY;
     }
 
     void put(String branch, Leaf head) {

@@ -31,7 +31,7 @@ public final class Stability {
     private final BranchDag dag;
     private final SortedMap<String, Integer> bits = new TreeMap<>();
     private final SortedMap<String, HybridTime> clocks = new TreeMap<>();
-    private final long all;
+    private long all;
 
     /** {@code others}: the names of the other replicas, at most {@link #MAX_REPLICAS}. Earlier acknowledgements are forgotten. */
     public Stability(BranchDag dag, SortedSet<String> others) {
@@ -39,12 +39,15 @@ public final class Stability {
             throw new IllegalArgumentException(
                     "a branch has at most " + MAX_REPLICAS + " other replicas, not " + others.size());
         this.dag = dag;
-        for (String name : others) {
-            bits.put(name, bits.size());
-            clocks.put(name, HybridTime.ZERO);
-        }
-        this.all = others.isEmpty() ? 0 : -1L >>> MAX_REPLICAS - others.size();
+        others.forEach(this::add);
         for (DagNode node : dag.unsealed().values()) node.acks = 0;
+    }
+
+    /** One more replica, of at most {@link #MAX_REPLICAS}, which has acknowledged nothing. */
+    void add(String replica) {
+        all |= 1L << bits.size();
+        bits.put(replica, bits.size());
+        clocks.put(replica, HybridTime.ZERO);
     }
 
     /** {@code replica} has {@code heads} and all their ancestors; heads that are not visible here say nothing yet. */

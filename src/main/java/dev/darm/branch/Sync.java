@@ -92,6 +92,10 @@ public final class Sync {
 
         Deadline tellAt = Deadline.PASSED;
         Deadline due = Deadline.NEVER;
+
+        /** Whether it has come, and is to be told this replica's heads at the next tick. */
+        boolean isNew;
+
         int tries;
         boolean exact;
         int passOver;
@@ -150,6 +154,8 @@ public final class Sync {
         for (Map.Entry<String, Peer> entry : peers.entrySet()) {
             Peer peer = entry.getValue();
             peer.answered = 0;
+            if (peer.isNew) effects.add(new SyncEffect.Send(entry.getKey(), announcement()));
+            peer.isNew = false;
             if (peer.pull == null || !peer.due.isOver(now)) continue;
             if (peer.tries < settings.tries()) say(entry.getKey(), peer, peer.pull, now, effects);
             else endPull(peer);
@@ -481,6 +487,11 @@ public final class Sync {
         }
         if (!page.isEmpty()) pages.add(new SignedRecords(page));
         return pages;
+    }
+
+    /** {@code name} has come into reach, perhaps anew, and waits to hear what is here. It is a peer from now on. */
+    void welcome(String name) {
+        peers.computeIfAbsent(name, any -> new Peer()).isNew = true;
     }
 
     /** The peer left or was replaced: what it sent and still waits is dropped, and it is begun with anew. */

@@ -7,9 +7,15 @@ import java.util.List;
 /** The part of a line of the log that tells of an exception: its stack trace, or one line where the disk takes no more. That is no fault of a program, and may be the disk that the log lies on. */
 public final class BriefDiskFaults extends ThrowableProxyConverter {
 
-    /** The C library's words for ENOSPC, EDQUOT, EFBIG and EROFS. */
-    private static final List<String> REFUSALS =
-            List.of("No space left on device", "Disk quota exceeded", "File too large", "Read-only file system");
+    /** The C library's words for ENOSPC, EDQUOT, EFBIG, EROFS, EPERM, EACCES and EIO. */
+    private static final List<String> REFUSALS = List.of(
+            "No space left on device",
+            "Disk quota exceeded",
+            "File too large",
+            "Read-only file system",
+            "Operation not permitted",
+            "Permission denied",
+            "Input/output error");
 
     @Override
     protected String throwableProxyToString(IThrowableProxy thrown) {

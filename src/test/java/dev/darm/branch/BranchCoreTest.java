@@ -71,6 +71,7 @@ class BranchCoreTest {
         public final String name;
         TestDisk disk = new TestDisk();
         final Map<Long, Said> answers = new TreeMap<>();
+        CoreNode.Fleet fleet = FLEET;
         CoreNode.Keys keys;
         CoreNode node;
         public BranchCore core;
@@ -85,7 +86,7 @@ class BranchCoreTest {
         }
 
         private void open() throws IOException {
-            node = new CoreNode(name, keys, FLEET, disk, this);
+            node = new CoreNode(name, keys, fleet, disk, this);
             core = node.core;
             core.start(clock());
             for (CommittedBlock block : blocks.subList((int) core.unreadFrom() - 1, blocks.size()))
@@ -293,6 +294,59 @@ class BranchCoreTest {
     }
 
     @Test
+    void aNodeWithAnOldCopyOfItsDiskAsksBeforeItWritesAndOneThatIsAloneWritesAfterAWhile() throws Exception {
+        Node node = node("n2");
+        settle();
+        node.append("a", 1);
+        settle();
+        TestDisk old = node.disk;
+        node.disk = new TestDisk();
+        node.open();
+        settle();
+        node.append("a", 2);
+        settle();
+        node.disk = old;
+        node.crash();
+
+        for (int turn = 0; turn < 8; turn++) {
+            node.append("a", 1);
+            pass(Duration.ofMillis(100));
+        }
+        settle();
+
+        BranchDag dag = node("n1").core.dag("a").orElseThrow();
+        assertThat(dag.size()).isGreaterThan(3);
+        assertThat(dag.equivocations()).isEmpty();
+
+        cut.add("n2");
+        node.crash();
+        pass(SETTINGS.aloneAfter());
+        assertThat(node.core.mayWrite(now)).isTrue();
+    }
+
+    @Test
+    void aNodeThatIsAdmittedLaterGetsTheBranchesAndGivesItsOwn() throws Exception {
+        Node first = node("n1");
+        first.fleet = new CoreNode.Fleet(TinyChain.NAME, new TreeSet<>(List.of("n1", "n2")), LOGS, SETTINGS);
+        first.crash();
+        cut.add("n1");
+        pass(SETTINGS.aloneAfter());
+        first.append("a", 2);
+        node("n3").append("a", 1);
+        pass(Duration.ofSeconds(1));
+        mail.clear();
+
+        assertThat(first.core.admit("n3")).isTrue();
+        assertThat(first.core.admit("n3")).isFalse();
+        cut.clear();
+        cut.add("n2");
+        for (int turn = 0; turn < 10; turn++) pass(Duration.ofSeconds(1));
+
+        for (String name : List.of("n1", "n3"))
+            assertThat(node(name).core.dag("a").orElseThrow().size()).isEqualTo(3);
+    }
+
+    @Test
     void aNodeThatLostItsDiskDoesNotWriteWhileItsPastIsOnItsWayNorAfterACrashMeanwhile() throws Exception {
         Node node = node("n2");
         settle();
@@ -338,7 +392,7 @@ class BranchCoreTest {
         }
         node.keys = new CoreNode.Keys(Author.key(9), Set.of(node.keys.now().publicKey()));
         node.crash();
-        // its log shows that it lost nothing, so it asks nobody first
+        for (int turn = 0; turn < 3; turn++) pass(Duration.ofMillis(20));
         assertThat(node.core.mayWrite(now)).isTrue();
         node.append("a", 3);
         settle();

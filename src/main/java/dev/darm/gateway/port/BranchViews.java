@@ -236,7 +236,16 @@ final class BranchViews implements BranchPort {
     @Override
     public CompletionStage<Optional<MergeView>> merge(String branch) {
         return this.<BranchLedger.Merged>ask(ref -> new BranchLedger.GetMerge(branch, ref))
-                .thenApply(reply -> reply.merge().map(merge -> view(merge, reply.heads())));
+                .thenApply(reply -> {
+                    if (reply.merge().isEmpty() && !reply.heads().isEmpty())
+                        throw new Refusal(
+                                409,
+                                "no-merge",
+                                "the latest records of '" + branch
+                                        + "' are all of authors that contradicted themselves",
+                                "a later record of another node; ./darm branch show has them all");
+                    return reply.merge().map(merge -> view(merge, reply.heads()));
+                });
     }
 
     private MergeView view(MergeRecord merge, List<SignedRecord> heads) {
