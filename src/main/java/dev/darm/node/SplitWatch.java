@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -30,6 +31,8 @@ import java.util.TreeMap;
  * others. Then nobody but this node takes it for a member, for ever, since it hears their heartbeats. So while it waits to
  * be up it asks the listed nodes whether it stands among the members that they see; when it does not, three times in a row,
  * it stops in the same way and joins anew. So it does after some minutes in any case: two that are left over like this know each other.
+ *
+ * <p>Two copies of a node that start together both get in. The younger member then stops with {@link ExitCode#CONFIG}.
  */
 final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
 
@@ -93,7 +96,11 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
         givingWay = status.equals(MemberStatus.up()) ? givingWayFor(givingWay) : 0;
         heard.clear();
         waited = waits ? waited.plus(config.node().splitCheckInterval()) : Duration.ZERO;
-        if (unknown == PATIENCE)
+        Optional<Member> namesake = olderNamesake();
+        if (namesake.isPresent())
+            stop(new StopReason.RunsTwice(
+                    config.node().name(), namesake.get().address().hostPort()));
+        else if (unknown == PATIENCE)
             stop(new StopReason.NotKnown("no other member knows this node, for the one that took it in was downed"));
         else if (waited.compareTo(LONGEST_JOINING) > 0)
             stop(new StopReason.NotKnown("the cluster that took this node in has not made it a member within "
@@ -101,6 +108,20 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
         else if (waits) ask(Set.of(config.node().name()));
         else if (status.equals(MemberStatus.up()) && givingWay < CERTAIN) ask(members());
         return this;
+    }
+
+    /** This node became a member only once all older ones had seen it join, so such a one is no earlier life of it. */
+    private Optional<Member> olderNamesake() {
+        Member self = cluster.selfMember();
+        if (!self.status().equals(MemberStatus.up())) return Optional.empty();
+        CurrentClusterState state = cluster.state();
+        for (Member member : state.getMembers())
+            if (member.status().equals(MemberStatus.up())
+                    && Peers.nameOf(member).equals(config.node().name())
+                    && !member.address().equals(self.address())
+                    && member.isOlderThan(self)
+                    && !state.getUnreachable().contains(member)) return Optional.of(member);
+        return Optional.empty();
     }
 
     /** How often in a row nodes that are in a cluster did not know this one, {@code before} times until now. */

@@ -161,6 +161,27 @@ class ClusterFormationIT {
     }
 
     @Test
+    void ofTwoCopiesOfANodeThatBothGotInTheYoungerEnds() throws Exception {
+        write("tcp, tls = off", 2);
+        start(1, 2);
+        awaitMembers("node-1", "node-2");
+
+        // the same names under other ports
+        write("tcp, tls = off", 2);
+        Files.writeString(folder.resolve("node-2.conf"), "darm.data-folder = copy\n", StandardOpenOption.APPEND);
+        DarmNode copy =
+                start(2, (context, config, notary) -> context.spawn(SplitWatch.create(config, notary), "split-watch"));
+        Cluster.get(copy.system()).join(Cluster.get(nodes.getFirst().system()).selfAddress());
+
+        await().atMost(LONG).until(() -> copy.ended().toCompletableFuture().isDone());
+        assertThat(CoordinatedShutdown.get(copy.system()).getShutdownReason())
+                .hasValueSatisfying(reason -> assertThat(reason).isInstanceOf(StopReason.RunsTwice.class));
+        nodes.remove(copy);
+        awaitMembers("node-1", "node-2");
+        assertThat(nodes).noneMatch(node -> node.ended().toCompletableFuture().isDone());
+    }
+
+    @Test
     void whoHoldsTheAddressOfAStoppedNodeIsNotBelieved() throws Exception {
         write("tcp, tls = off", 3);
         start(1, 2, 3);
