@@ -121,6 +121,23 @@ public final class Outdating {
                         .anyMatch(word -> word.length() > 2 && !word.equals("the") && before.contains(word));
     }
 
+    /** Whether {@code later} takes the place of {@code earlier}, where all that is known is that it was said after it. */
+    public static boolean replaces(String later, String earlier) {
+        return Ending.ends(later, earlier)
+                || Change.outdates(later, earlier)
+                || differAtTheirEnd(later, earlier) && OneValue.replaces(later, earlier);
+    }
+
+    /** But for a unit behind it. "Shelf 1 holds 20 jars" and "Shelf 2 holds 30 jars" are on two things. */
+    private static boolean differAtTheirEnd(String one, String other) {
+        List<String> first = Read.wordsOf(Change.unlabelled(one));
+        List<String> second = Read.wordsOf(Change.unlabelled(other));
+        int same = Read.alike(first, second);
+        return same > 1
+                && same < Math.min(first.size(), second.size())
+                && Collections.disjoint(first.subList(same, first.size() - 1), second.subList(same, second.size() - 1));
+    }
+
     private Fit fit() {
         if (fit == null) fit = new Fit(question);
         return fit;

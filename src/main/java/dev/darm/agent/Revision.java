@@ -228,9 +228,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         String otherTime = other.time();
         if (!Dissent.tellTheOrder(time, otherTime))
             return Change.outdates(text, other.claim().text())
-                    || ends(one, other)
-                            && !ends(other, one)
+                    || one.standing() != Standing.QUARANTINED
                             && Ending.endsWhenever(text, other.claim().text())
+                            && !ends(other, one)
                     || Change.corrects(text)
                             && !Change.corrects(other.claim().text())
                             && OneValue.replaces(text, other.claim().text());

@@ -31,7 +31,7 @@ public final class Ingest {
 
     private static final String DOCUMENT =
             "{\"uri\": \"…\", \"text\": \"…\", \"format\": \"markdown|text|jsonl\", \"time\":"
-                    + " \"2026-01-31T12:00:00Z\"}";
+                    + " \"2026-01-31T12:00:00Z\", \"last\": \"the version of the last receipt\", \"overwrite\": false}";
     private static final int MAX_URI_CHARS = 4096;
 
     private static final Instant EARLIEST = Instant.parse("0001-01-01T00:00:00Z");

@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import akka.actor.typed.ActorSystem;
+import akka.pattern.Patterns;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -38,6 +39,7 @@ import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,6 +76,7 @@ final class WordViews {
     private static final int MOST_LEFT_OUT = 10;
 
     private final AgentTurns turns = new AgentTurns();
+    private final WordSeconds seconds = new WordSeconds();
     private final ProvenanceViews memory;
     private final GatewayPort port;
     private final Attestations attestations;
@@ -110,12 +113,30 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
-        return turns.take(word.agent(), () -> rememberNow(word, beside));
+        Instant patient = world.now().plus(WordSeconds.PATIENCE);
+        return turns.take(word.agent(), () -> {
+            Instant now = world.now();
+            // a signed word has its time already
+            Duration delay = word.signed().isPresent() || now.isAfter(patient)
+                    ? Duration.ZERO
+                    : seconds.delay(
+                            word.agent(),
+                            () -> statements(ToldWord.taken(word, now, 0).claims()),
+                            now,
+                            beside);
+            if (delay.isZero()) return rememberNow(word, beside);
+            return Patterns.after(delay, system, () -> rememberNow(word, beside));
+        });
+    }
+
+    private static List<String> statements(List<ExtractedClaim> claims) {
+        return claims.stream().map(one -> one.claim().text()).toList();
     }
 
     private CompletionStage<RememberedView> rememberNow(Word word, Predicate<String> beside) {
         return placed(word, world.now(), 0, beside).thenCompose(told -> {
             List<ExtractedClaim> claims = told.claims();
+            if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
             if (word.about().isPresent()) return remember(word, told, claims, beside);
             return heardBefore(claims).thenCompose(heard -> remember(word, told, claims, beside)

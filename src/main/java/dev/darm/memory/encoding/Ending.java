@@ -111,15 +111,18 @@ public final class Ending {
 
     /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes or states each ends the other. */
     public static boolean ends(String later, String earlier) {
-        return endsWhenever(later, earlier)
-                || mayEnd(later)
-                        && (Offices.follows(Change.unlabelled(later), Change.unlabelled(earlier))
-                                || passedOn(plain(later), plain(earlier)));
+        return mayEnd(later)
+                && (endsInAnyOrder(later, earlier)
+                        || Offices.follows(Change.unlabelled(later), Change.unlabelled(earlier))
+                        || passedOn(plain(later), plain(earlier)));
     }
 
     /** The same where nothing tells which was said first. An election or a sale may then be history. */
     public static boolean endsWhenever(String later, String earlier) {
-        if (!mayEnd(later)) return false;
+        return mayEnd(later) && endsInAnyOrder(later, earlier);
+    }
+
+    private static boolean endsInAnyOrder(String later, String earlier) {
         String now = plain(later);
         String before = plain(earlier);
         String chosen = plain(RATHER_THAN.matcher(earlier).replaceFirst(""));

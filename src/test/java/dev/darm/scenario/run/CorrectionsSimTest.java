@@ -68,6 +68,37 @@ class CorrectionsSimTest {
     }
 
     @Test
+    void ofTwoWordsWithinOneSecondTheLaterAnswers() {
+        List<List<String>> cases = List.of(
+                List.of("Where does Ines live?", "Ines lives in Celle.", "Ines lives in Gotha."),
+                List.of("Where does Jorun live?", "Jorun lives in Gotha.", "Jorun lives in Celle."),
+                List.of("Does Kemal love jazz?", "Kemal loves jazz.", "Kemal hates jazz."),
+                List.of("Does Lotte love jazz?", "Lotte hates jazz.", "Lotte loves jazz."));
+        FourNodes.run(fleet -> {
+            for (List<String> one : cases) {
+                pass(fleet, 2);
+                remember(fleet, word(one.get(1)));
+                remember(fleet, word(one.get(2)));
+            }
+            long before = fleet.engine().now();
+            for (int shelf = 0; shelf < 10; shelf++)
+                remember(fleet, word("Shelf %d holds %d jars.".formatted(shelf, 20 + shelf)));
+            assertThat(fleet.engine().now() - before)
+                    .as("words that replace nothing do not wait")
+                    .isLessThan(3_000_000_000L);
+            pass(fleet, 20);
+
+            for (List<String> one : cases)
+                assertThat(PortCalls.of(
+                                        fleet,
+                                        fleet.node("n2"),
+                                        port -> port.ask(one.getFirst(), MemoryFilter.NONE, ModelTerms.USUAL))
+                                .text())
+                        .isEqualTo(one.getLast());
+        });
+    }
+
+    @Test
     void callsOfOneAgentAtSeveralNodesDoNotUndoEachOther() {
         FourNodes.run(fleet -> {
             // from the same instant to where each node has heard of what the one before did
