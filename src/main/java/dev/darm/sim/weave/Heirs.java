@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,10 +48,15 @@ final class Heirs {
 
     private static final Set<String> METHODS = Instances.methods(NAMES);
 
+    static final String THREAD = "java/lang/Thread";
+    private static final String FUTURE = "java/util/concurrent/Future";
+
     /** Stands for a method with code of its own. */
     private static final String OWN = "";
 
     private static final Map<String, Optional<String>> KNOWN = new ConcurrentHashMap<>();
+
+    private static final ThreadLocal<@Nullable ClassLoader> LOADER = new ThreadLocal<>();
 
     private Heirs() {}
 
@@ -71,7 +77,22 @@ final class Heirs {
     /** The type of the JDK from which {@code owner} has {@code method}, a name with its descriptor, where a world replaces that; or null. */
     static @Nullable String receiver(String owner, String method) {
         if (!METHODS.contains(method) || Origin.begins(owner, PLAIN)) return null;
-        return source(owner, method).filter(type -> !type.equals(OWN)).orElse(null);
+        return source(owner, method)
+                .filter(type -> !type.equals(OWN) && (type.equals(THREAD) || isForTheClassPath()))
+                .orElse(null);
+    }
+
+    /** Says whose class the calling thread weaves from now on, and returns whose it wove. */
+    static @Nullable ClassLoader weaveFor(@Nullable ClassLoader loader) {
+        ClassLoader before = LOADER.get();
+        LOADER.set(loader);
+        return before;
+    }
+
+    /** A plug-in may have another class of that name. */
+    private static boolean isForTheClassPath() {
+        ClassLoader loader = LOADER.get();
+        return loader == null || loader == Heirs.class.getClassLoader();
     }
 
     private static Optional<String> source(String owner, String method) {
@@ -92,7 +113,9 @@ final class Heirs {
             for (ClassEntry parent : Stream.concat(type.superclass().stream(), type.interfaces().stream())
                     .toList()) {
                 Optional<String> found = source(parent.asInternalName(), method);
-                if (found.isPresent()) return found;
+                // behind an interface may be any code; only the futures of libraries are nearly always known by theirs
+                if (found.isPresent())
+                    return found.filter(source -> !type.flags().has(AccessFlag.INTERFACE) || source.equals(FUTURE));
             }
             return Optional.empty();
         } catch (IOException e) {

@@ -358,16 +358,20 @@ public final class Instances extends QueueWaits {
     }
 
     public static void lockInterruptibly(Lock lock) throws InterruptedException {
-        if (WorldThread.here() == null) lock.lockInterruptibly();
-        else {
-            ThreadSignals.check();
-            lock(lock);
+        Surroundings here = WorldThread.here();
+        if (here == null) {
+            lock.lockInterruptibly();
+            return;
         }
+        ThreadSignals.check(here);
+        if (lock instanceof ReentrantLock) Monitors.entering(lock);
+        while (!lock.tryLock()) ThreadSignals.await(here, () -> false, TRY_LOCK);
     }
 
     public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) return lock.tryLock(time, unit);
+        ThreadSignals.check(here);
         long end = here.nanoTime() + unit.toNanos(time);
         while (!lock.tryLock()) {
             if (here.nanoTime() - end >= 0) return false;

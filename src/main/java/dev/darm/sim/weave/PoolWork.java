@@ -67,7 +67,7 @@ final class PoolWork {
 
     private final ThreadPoolExecutor pool;
 
-    /** The queue that the pool was made with. Tasks wait in one like it, but a program may put some into this one itself. */
+    /** The queue that the pool was made with. Tasks wait in one like it, for this one is that of all processes and runs. */
     private final BlockingQueue<Runnable> given;
 
     /** How many tasks may wait; then more threads are made, up to the pool's maximum. */
@@ -136,8 +136,6 @@ final class PoolWork {
             share.done++;
             share.running--;
             Runnable next = share.waiting.poll();
-            // real threads of the pool take theirs from there
-            if (next == null && !given.isEmpty() && pool.getLargestPoolSize() == 0) next = given.poll();
             if (next != null) begin(here, share, next);
             else endIfOver(share);
         });
@@ -232,11 +230,14 @@ final class PoolWork {
     }
 
     boolean isTerminated(Surroundings here) {
-        return share(here).isOver();
+        Share share = share(here);
+        endIfOver(share);
+        return share.ended;
     }
 
     boolean awaitTermination(Surroundings here, long nanos) throws InterruptedException {
-        return isTerminated(here) || ThreadSignals.awaitTogether(here, share(here)::isOver, nanos);
+        if (!isTerminated(here)) ThreadSignals.awaitTogether(here, share(here)::isOver, nanos);
+        return isTerminated(here);
     }
 
     /** Waits until nothing is under way, whatever is planned for later. */
@@ -260,11 +261,14 @@ final class PoolWork {
     // ---- many tasks at once: the JDK's own methods would wait in real time
 
     <T extends @Nullable Object> List<Future<T>> invokeAll(
-            Surroundings here, Collection<? extends Callable<T>> tasks, long nanos) {
+            Surroundings here, Collection<? extends Callable<T>> tasks, long nanos) throws InterruptedException {
         List<Future<T>> futures = new ArrayList<>();
         for (Callable<T> task : tasks) futures.add(pool.submit(task));
-        if (!here.await(() -> futures.stream().allMatch(Future::isDone), nanos))
+        try {
+            ThreadSignals.await(here, () -> futures.stream().allMatch(Future::isDone), nanos);
+        } finally {
             futures.forEach(future -> future.cancel(true));
+        }
         return futures;
     }
 
@@ -273,11 +277,16 @@ final class PoolWork {
         if (tasks.isEmpty()) throw new IllegalArgumentException("no tasks");
         List<Future<T>> futures = new ArrayList<>();
         for (Callable<T> task : tasks) futures.add(pool.submit(task));
-        boolean over = here.await(
-                () -> futures.stream().anyMatch(PoolWork::succeeded)
-                        || futures.stream().allMatch(Future::isDone),
-                nanos);
-        futures.forEach(future -> future.cancel(true));
+        boolean over;
+        try {
+            over = ThreadSignals.await(
+                    here,
+                    () -> futures.stream().anyMatch(PoolWork::succeeded)
+                            || futures.stream().allMatch(Future::isDone),
+                    nanos);
+        } finally {
+            futures.forEach(future -> future.cancel(true));
+        }
         if (!over) throw new TimeoutException();
         for (Future<T> future : futures) if (succeeded(future)) return future.get();
         return futures.getLast().get();

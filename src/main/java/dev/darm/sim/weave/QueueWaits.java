@@ -2,12 +2,14 @@ package dev.darm.sim.weave;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,7 +26,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
         if (here != null && queue instanceof SynchronousQueue<T> handoff)
             return requireNonNull(handed(here, handoff, Long.MAX_VALUE));
         if (here != null && queue instanceof DelayQueue<?>) return requireNonNull(due(here, queue, Long.MAX_VALUE));
-        if (here != null) ThreadSignals.await(here, () -> !queue.isEmpty(), Long.MAX_VALUE);
+        if (here != null && queue.isEmpty()) ThreadSignals.await(here, () -> !queue.isEmpty(), Long.MAX_VALUE);
         return queue.take();
     }
 
@@ -34,7 +36,8 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
         if (here == null) return queue.poll(timeout, unit);
         if (queue instanceof SynchronousQueue<T> handoff) return handed(here, handoff, unit.toNanos(timeout));
         if (queue instanceof DelayQueue<?>) return due(here, queue, unit.toNanos(timeout));
-        ThreadSignals.await(here, () -> !queue.isEmpty(), unit.toNanos(timeout));
+        if (queue.isEmpty() || looksAtTheFlag(queue))
+            ThreadSignals.await(here, () -> !queue.isEmpty(), unit.toNanos(timeout));
         return queue.poll();
     }
 
@@ -45,7 +48,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
     public static <T> void put(BlockingQueue<T> queue, T given) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) queue.put(given);
-        else until(here, () -> offered(queue, given), Long.MAX_VALUE);
+        else if (looksAtTheFlag(queue) || !queue.offer(given)) until(here, () -> offered(queue, given), Long.MAX_VALUE);
     }
 
     public static <T> boolean offer(BlockingQueue<T> queue, T given, long timeout, TimeUnit unit)
@@ -53,7 +56,15 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
         Surroundings here = WorldThread.here();
         return here == null
                 ? queue.offer(given, timeout, unit)
-                : until(here, () -> offered(queue, given), unit.toNanos(timeout));
+                : !looksAtTheFlag(queue) && queue.offer(given)
+                        || until(here, () -> offered(queue, given), unit.toNanos(timeout));
+    }
+
+    /** The other queues throw at an interrupt only where they have to wait. */
+    private static boolean looksAtTheFlag(BlockingQueue<?> queue) {
+        return queue instanceof LinkedBlockingQueue
+                || queue instanceof ArrayBlockingQueue
+                || queue instanceof SynchronousQueue;
     }
 
     private static <T> boolean offered(BlockingQueue<T> queue, T given) {
@@ -67,7 +78,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
     public static <T> void putFirst(BlockingDeque<T> deque, T given) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) deque.putFirst(given);
-        else until(here, () -> deque.offerFirst(given), Long.MAX_VALUE);
+        else if (!deque.offerFirst(given)) until(here, () -> deque.offerFirst(given), Long.MAX_VALUE);
     }
 
     public static <T> T takeFirst(BlockingDeque<T> deque) throws InterruptedException {
@@ -81,7 +92,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
 
     public static <T> T takeLast(BlockingDeque<T> deque) throws InterruptedException {
         Surroundings here = WorldThread.here();
-        if (here != null) ThreadSignals.await(here, () -> !deque.isEmpty(), Long.MAX_VALUE);
+        if (here != null && deque.isEmpty()) ThreadSignals.await(here, () -> !deque.isEmpty(), Long.MAX_VALUE);
         return deque.takeLast();
     }
 
@@ -89,7 +100,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
             throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) return deque.pollLast(timeout, unit);
-        ThreadSignals.await(here, () -> !deque.isEmpty(), unit.toNanos(timeout));
+        if (deque.isEmpty()) ThreadSignals.await(here, () -> !deque.isEmpty(), unit.toNanos(timeout));
         return deque.pollLast();
     }
 
@@ -111,7 +122,7 @@ public abstract sealed class QueueWaits extends MachineReadings permits Instance
     /** The next element of a {@link DelayQueue} that is due within {@code nanos}. Only a step can ask how long that is, for it needs the clock of its machine. */
     private static <T extends @Nullable Object> @Nullable T due(Surroundings here, BlockingQueue<T> queue, long nanos)
             throws InterruptedException {
-        ThreadSignals.check();
+        ThreadSignals.check(here);
         long from = here.nanoTime();
         while (true) {
             T taken = queue.poll();

@@ -55,7 +55,10 @@ final class References {
         String owner = method.owner().descriptorString();
         String receiver = Instances.receiver(
                 owner.substring(1, owner.length() - 1), method.methodName() + method.lookupDescriptor());
-        if (receiver == null) return null;
+        // an offer without a time never waits, and a serialized reference to it can be read only as it was
+        if (receiver == null
+                || method.methodName().equals("offer")
+                        && method.invocationType().parameterCount() == 2) return null;
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor())
                 .insertParameterTypes(0, ClassDesc.ofInternalName(receiver));
         return MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, INSTANCES, method.methodName(), type);

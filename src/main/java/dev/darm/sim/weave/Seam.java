@@ -142,6 +142,18 @@ public final class Seam {
             else ThreadSignals.await(here, () -> false, TimeUnit.MILLISECONDS.toNanos(millis));
         }
 
+        public static Thread currentThread() {
+            Thread thread = Thread.currentThread();
+            if (thread instanceof WorldThread carrier) carrier.signals().name();
+            return thread;
+        }
+
+        public static boolean interrupted() {
+            return Thread.currentThread() instanceof WorldThread carrier
+                    ? carrier.signals().take()
+                    : Thread.interrupted();
+        }
+
         public static Thread startVirtualThread(Runnable work) {
             Surroundings here = WorldThread.here();
             if (here == null) return Thread.startVirtualThread(work);

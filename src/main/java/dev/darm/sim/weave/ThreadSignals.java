@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadSignals {
 
+    /** After so many interrupts in a row without a wait, others get a turn: the thread may go round until one of them stops it. */
+    private static final int MOST_IN_A_ROW = 100;
+
+    private static final long TURN_NANOS = 1_000_000;
+
     /** The thread that the program has made, if it has; that has the flag then. */
     private final @Nullable WeakReference<Thread> made;
 
@@ -18,6 +23,11 @@ final class ThreadSignals {
 
     /** Whether the carrier was given the flag. */
     private boolean lent;
+
+    /** Whether it has asked for {@link Thread#currentThread}, so that who names its carrier may mean it. */
+    private boolean named;
+
+    private int inARow;
 
     ThreadSignals() {
         made = null;
@@ -34,7 +44,13 @@ final class ThreadSignals {
 
     /** Those of {@code thread}; null where it is none of the running process. */
     static @Nullable ThreadSignals of(Thread thread) {
-        return thread instanceof WorldThread carrier ? carrier.signalsInThisProcess() : Started.signals(thread);
+        if (!(thread instanceof WorldThread carrier)) return Started.signals(thread);
+        ThreadSignals carried = carrier.signalsInThisProcess();
+        return carried != null && (carried.named || carrier == Thread.currentThread()) ? carried : null;
+    }
+
+    void name() {
+        named = true;
     }
 
     private boolean isSet() {
@@ -67,6 +83,7 @@ final class ThreadSignals {
     /** As a pool does between two tasks of a thread, which does not run. */
     void clear() {
         if (interrupted) interrupted = false;
+        named = false;
     }
 
     void permit() {
@@ -86,38 +103,48 @@ final class ThreadSignals {
         enter();
     }
 
+    /** As {@link Thread#interrupted}, for the calling thread, whose these are. */
+    boolean take() {
+        leave();
+        boolean was = isSet();
+        if (was) set(false);
+        return was;
+    }
+
     /** Throws where the calling thread is interrupted, which it then is no longer. */
-    static void check() throws InterruptedException {
+    static void check(Surroundings here) throws InterruptedException {
         ThreadSignals own = own();
-        own.leave();
-        if (!own.isSet()) return;
-        own.set(false);
+        if (!own.take()) {
+            own.inARow = 0;
+            return;
+        }
+        if (++own.inARow % MOST_IN_A_ROW == 0) here.await(() -> false, TURN_NANOS);
         throw new InterruptedException();
     }
 
     /** {@link Surroundings#await} for a wait that an interrupt ends. */
     static boolean await(Surroundings here, BooleanSupplier done, long nanos) throws InterruptedException {
-        check();
+        check(here);
         if (done.getAsBoolean()) return true;
         here.await(orInterrupted(done), nanos);
-        return held(done);
+        return held(here, done);
     }
 
     /** The same for {@link Surroundings#awaitTogether}. */
     static boolean awaitTogether(Surroundings here, BooleanSupplier done, long nanos) throws InterruptedException {
-        check();
+        check(here);
         if (done.getAsBoolean()) return true;
         here.awaitTogether(orInterrupted(done)::getAsBoolean, nanos);
-        return held(done);
+        return held(here, done);
     }
 
     /** The same for {@link Surroundings#awaitIn}. The flag of a carrier comes and goes there by real time, so it ends no wait. */
     static void awaitIn(Surroundings here, Object monitor, BooleanSupplier done, long nanos)
             throws InterruptedException {
-        check();
+        check(here);
         ThreadSignals own = own();
         here.awaitIn(monitor, () -> done.getAsBoolean() || own.isSet(), nanos);
-        held(done);
+        held(here, done);
     }
 
     /** The JDK's own futures interrupt the carrier. */
@@ -127,9 +154,9 @@ final class ThreadSignals {
         return () -> done.getAsBoolean() || own.isSet() || carrier.isInterrupted();
     }
 
-    private static boolean held(BooleanSupplier done) throws InterruptedException {
+    private static boolean held(Surroundings here, BooleanSupplier done) throws InterruptedException {
         if (done.getAsBoolean()) return true;
-        check();
+        check(here);
         return false;
     }
 }

@@ -163,6 +163,7 @@ final class Weaver implements ClassFileTransformer {
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
         if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER)) return null;
+        ClassLoader outer = Heirs.weaveFor(loader);
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
             Origin origin = Origin.of(name, domain);
@@ -185,6 +186,8 @@ final class Weaver implements ClassFileTransformer {
             e.printStackTrace();
             Runtime.getRuntime().halt(70);
             throw e;
+        } finally {
+            Heirs.weaveFor(outer);
         }
     }
 
@@ -390,7 +393,7 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static boolean isStartOfParent(InvokeInstruction call) {
-        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals("java/lang/Thread.start()V");
+        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals(Heirs.THREAD + ".start()V");
     }
 
     private static boolean isNewSecureRandom(InvokeInstruction call) {

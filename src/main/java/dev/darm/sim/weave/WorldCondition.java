@@ -29,7 +29,7 @@ final class WorldCondition implements Condition {
     @Override
     public long awaitNanos(long nanos) throws InterruptedException {
         Surroundings here = here();
-        ThreadSignals.check();
+        ThreadSignals.check(here);
         long from = here.nanoTime();
         Sleeper me = new Sleeper();
         int holds = release(me);

@@ -25,12 +25,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
@@ -148,6 +150,33 @@ class LikeRealThreadsTest {
             String cancelled = ends.take() + " " + second.isDone();
             pool.shutdownNow();
             return cancelled + " " + pool.awaitTermination(1, MINUTES) + " " + ends;
+        });
+        PROGRAMS.put("a loop that restores its flag ends when another says so, and a deque takes its last word", () -> {
+            AtomicBoolean running = new AtomicBoolean(true);
+            BlockingQueue<String> last = new LinkedBlockingDeque<>();
+            Thread looping = started(() -> {
+                while (running.get()) {
+                    outcome(() -> Thread.sleep(10));
+                    Thread.currentThread().interrupt();
+                }
+                Thread.currentThread().interrupt();
+                last.put("end");
+            });
+            Thread.sleep(30);
+            running.set(false);
+            return looping.join(Duration.ofMinutes(1)) + " " + last;
+        });
+        PROGRAMS.put("an interrupt for a thread that has ended hits no other", () -> {
+            CompletableFuture<Thread> named = new CompletableFuture<>();
+            started(() -> named.complete(Thread.currentThread())).join();
+            List<String> ends = new CopyOnWriteArrayList<>();
+            List<Thread> others = Stream.generate(() -> started(() -> ends.add(outcome(() -> Thread.sleep(60)))))
+                    .limit(4)
+                    .toList();
+            Thread.sleep(20);
+            named.get().interrupt();
+            for (Thread other : others) other.join();
+            return ends;
         });
         PROGRAMS.put("a started thread is unparked", () -> {
             Thread parked = started(LockSupport::park);
