@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * AsciiDoc as Markdown, line by line, so that numbers hold: headings, lists, terms with their meaning, tables, code, hints and links. Pictures and what a
@@ -80,22 +81,23 @@ final class AsciiDoc {
         this.lines = lines;
     }
 
-    /** Whether a text has the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs; or its links to manual pages, or an anchor above an underlined heading. */
+    /** Whether a text has several of: the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs; its links to manual pages; its anchors above underlined headings. */
     static boolean is(List<String> lines) {
-        for (int at = 0; at < lines.size(); at++) {
-            String line = lines.get(at);
-            if (line.contains("link") && TO_A_MANUAL.matcher(line).find()) return true;
-            if (line.startsWith("[[")
-                    && line.endsWith("]]")
-                    && at + 2 < lines.size()
-                    && lines.get(at + 2).matches("-{3,}|~{3,}")
-                    && lines.get(at + 2).length() == lines.get(at + 1).length()) return true;
-        }
-        return lines.stream()
-                        .filter(line -> line.startsWith("== ") && !line.strip().endsWith("="))
+        return IntStream.range(0, lines.size())
+                        .filter(at -> isTelling(lines, at))
                         .limit(FEWEST_HEADINGS)
                         .count()
                 == FEWEST_HEADINGS;
+    }
+
+    private static boolean isTelling(List<String> lines, int at) {
+        String line = lines.get(at);
+        if (line.startsWith("== ")) return !line.strip().endsWith("=");
+        if (line.startsWith("[[") && at + 2 < lines.size())
+            return line.endsWith("]]")
+                    && lines.get(at + 2).matches("-{3,}|~{3,}")
+                    && lines.get(at + 2).length() == lines.get(at + 1).length();
+        return line.contains("link") && TO_A_MANUAL.matcher(line).find();
     }
 
     /** {@code lines} as Markdown, as many as they are. */

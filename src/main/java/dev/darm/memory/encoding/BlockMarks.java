@@ -202,4 +202,11 @@ public final class BlockMarks {
         boolean bold = line.startsWith("**") && (line.endsWith("**") || line.endsWith(":"));
         return bold || Character.isUpperCase(line.charAt(0)) && line.endsWith(":") && indent(lines.get(next)) < 2;
     }
+
+    /** The index of the last line before {@code at} that is not blank; 0 where there is none. */
+    static int beforeBlank(List<String> lines, int at) {
+        int above = Math.max(0, at - 1);
+        while (above > 0 && lines.get(above).isBlank()) above--;
+        return above;
+    }
 }

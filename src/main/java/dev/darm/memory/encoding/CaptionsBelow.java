@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Captions that stand below their tables, where each would pass for that of the next. They are known where a section is nothing but tables, each with a
- * line below it that states nothing, and these lines have a word in common.
+ * Captions that stand below their tables, where each would pass for that of the next. They are known where a section begins with tables, each with a
+ * line below it that states nothing, and these lines are alike: a number in each, the same signs, and a word in common.
  */
 final class CaptionsBelow {
 
@@ -30,10 +30,8 @@ final class CaptionsBelow {
     private static List<Captioned> section(List<String> lines, int from) {
         List<Captioned> all = new ArrayList<>();
         int at = behindBlank(lines, from);
-        while (at < lines.size() && BlockMarks.heading(lines.get(at)).isEmpty()) {
-            if (at + 1 == lines.size()
-                    || !BlockMarks.tableRule(lines.get(at + 1))
-                    || !lines.get(at - 1).isBlank()) return List.of();
+        while (at + 1 < lines.size() && BlockMarks.tableRule(lines.get(at + 1))) {
+            if (!lines.get(at - 1).isBlank()) return List.of();
             int end = at;
             while (end < lines.size() && lines.get(end).indexOf('|') >= 0) end++;
             int caption = behindBlank(lines, end);
@@ -41,7 +39,17 @@ final class CaptionsBelow {
             all.add(new Captioned(at, caption));
             at = behindBlank(lines, caption + 1);
         }
-        if (all.size() < 2) return List.of();
+        List<String> captions =
+                all.stream().map(one -> lines.get(one.caption())).toList();
+        // the last one heads a list
+        if (all.size() < 2
+                || at < lines.size() && BlockMarks.listMark(lines.get(at)) > 0
+                || !captions.stream().allMatch(line -> line.chars().anyMatch(Character::isDigit))
+                || captions.stream()
+                                .map(line -> line.replaceAll("[\\p{L}\\p{N}\\s/'.-]+", ""))
+                                .distinct()
+                                .count()
+                        > 1) return List.of();
         Set<String> shared =
                 new HashSet<>(Terms.informative(lines.get(all.getFirst().caption())));
         all.forEach(one -> shared.retainAll(Terms.informative(lines.get(one.caption()))));

@@ -36,7 +36,7 @@ final class MarkdownInline {
 
     /** The star of {@code logs/*} or {@code *.tmp}, unless a second one closes it within the word. */
     private static final Pattern WILDCARD =
-            Pattern.compile("(?:(?<=[^*]/)\\*(?!\\p{L})|\\*(?=\\.\\w))(?![^\\s*,\"]{1,200}(?<![/.])\\*)");
+            Pattern.compile("(?:(?<=[^*]/)\\*(?!\\p{L})|\\*(?=\\.[a-z\\d]{1,5}\\b))(?![^\\s*,\"]{1,200}(?<![/.])\\*)");
 
     private static final Pattern NUMBERED = Pattern.compile("#(?:[xX]([0-9a-fA-F]{1,5})|([0-9]{1,6}))");
 
@@ -47,7 +47,7 @@ final class MarkdownInline {
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
 
     /** That of a wiki. One of several lines stays, for a blank line in its place would cut the sentence. */
-    private static final Pattern FOOTNOTE = Pattern.compile("<ref(?: [^>/\n]{1,200})?>[^\n]{1,1000}?</ref>");
+    private static final Pattern FOOTNOTE = Pattern.compile("<ref(?: [^>/\n]{1,200})?>(?! )[^\n]{1,1000}?</ref>");
 
     /** Pandoc's, behind a link or a picture: {@code {width=20}}. */
     private static final Pattern ATTRIBUTES = Pattern.compile("\\{:? ?(?:[#.]|[\\w-]{1,30}=)[^}\n]{1,200}}");

@@ -171,8 +171,9 @@ final class MarkdownPassages {
 
     private int code(int at) {
         int end = fenceEnd(at);
-        // behind a lead-in it is an example
-        if (leadIn.isEmpty() && end - at > SHORT_CODE_LINES && chat(at + 1, end - 1)) return end;
+        // behind other text it may be an example
+        if (leadIn.isEmpty() && end - at > SHORT_CODE_LINES && !isBehindASentence(at) && chat(at + 1, end - 1))
+            return end;
         boolean brief = end - at <= SHORT_CODE_LINES;
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
         else if (isAnAddress(at, end)) add("- `" + lines.get(at + 1).strip() + "`", at + 1);
@@ -193,13 +194,15 @@ final class MarkdownPassages {
         return end;
     }
 
+    private boolean isBehindASentence(int at) {
+        return Assertion.closed(lines.get(BlockMarks.beforeBlank(lines, at)).strip());
+    }
+
     /** Whether the fence holds nothing but an address or a path, right below a heading: a sentence between may say that it is of no use. */
     private boolean isAnAddress(int at, int end) {
-        int above = at - 1;
-        while (above > 0 && lines.get(above).isBlank()) above--;
         return end - at == 3
-                && above >= 0
-                && BlockMarks.heading(lines.get(above)).isPresent()
+                && BlockMarks.heading(lines.get(BlockMarks.beforeBlank(lines, at)))
+                        .isPresent()
                 && ADDRESS.matcher(lines.get(at + 1).strip()).matches();
     }
 

@@ -32,8 +32,15 @@ final class OptionDefaults {
             if (LABEL.matcher(rest).lookingAt()) return "$0";
             String name = entry.group("name").startsWith("`") ? entry.group("name") : "`" + entry.group("name") + "`";
             return Matcher.quoteReplacement(text.substring(entry.start(), entry.start("rest"))
-                    + ANY.matcher(rest).replaceAll(Matcher.quoteReplacement(name + ": ")));
+                    + ANY.matcher(rest)
+                            .replaceAll(found ->
+                                    namesAnother(rest, found.start()) ? "" : Matcher.quoteReplacement(name + ": ")));
         });
         return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
+    }
+
+    /** "The default is" may speak of an option that was named since. */
+    private static boolean namesAnother(String rest, int at) {
+        return rest.startsWith("The", at) && rest.lastIndexOf('`', at) >= 0;
     }
 }

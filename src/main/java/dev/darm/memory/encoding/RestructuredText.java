@@ -72,11 +72,14 @@ final class RestructuredText {
 
     private RestructuredText() {}
 
-    /** Whether a text has a directive or a label. */
+    /** Whether a text has several directives or labels. */
     static boolean is(List<String> lines) {
         return lines.stream()
-                .anyMatch(
-                        line -> line.startsWith(".. ") && TELLING.matcher(line).matches());
+                        .filter(line ->
+                                line.startsWith(".. ") && TELLING.matcher(line).matches())
+                        .limit(2)
+                        .count()
+                == 2;
     }
 
     /** A {@code passage} without the stars of emphasis, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
@@ -130,7 +133,7 @@ final class RestructuredText {
                 name.equals("figure") || name.equals("only") || name.equals("container") || name.equals("table");
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1));
         String argument = (says && !picture || names) && directive.group(3) != null ? directive.group(3) : "";
-        if (SINCE.containsKey(name) && !argument.isBlank()) {
+        if (SINCE.containsKey(name) && argument.matches("v?\\d.*")) {
             String[] words = argument.strip().split("\\s+", 2);
             boolean goesOn =
                     plain.size() + 1 < end && !lines.get(plain.size() + 1).isBlank();

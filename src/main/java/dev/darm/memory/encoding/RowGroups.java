@@ -92,8 +92,10 @@ final class RowGroups {
                 || 3 * names.size() > 2 * rows.size()
                 || Set.copyOf(names).size() < Math.max(2, names.size())
                 || !names.stream().allMatch(name -> GROUP.matcher(name).matches())) return;
-        // rows without a name behind all that have one are the rest, not more of the last
+        // behind numbered parts, rows without a name are the rest, not more of the last
         if (names.size() > 2
+                && names.getLast().chars().anyMatch(Character::isDigit)
+                && names.getLast().chars().noneMatch(Character::isLowerCase)
                 && rows.subList(0, names.size()).stream()
                         .noneMatch(row -> row.getFirst().isEmpty())) return;
         String above = "";

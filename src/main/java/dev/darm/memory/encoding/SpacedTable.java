@@ -11,6 +11,8 @@ final class SpacedTable {
     private static final int FEWEST_ROWS = 2;
     private static final Pattern NAME = Pattern.compile("\\p{Lu}[\\p{L}\\d /()-]{1,24}");
 
+    private static final Pattern WORD = Pattern.compile("\\p{Lu}");
+
     private SpacedTable() {}
 
     /** Those of the table that is the paragraph at {@code from}; none where that is none. */
@@ -29,7 +31,11 @@ final class SpacedTable {
             if (cells.getFirst().isEmpty() || cells.get(1).isEmpty()) return List.of();
             rows.add(new DrawnTable.Row(at, String.join("\n", TableLines.of(List.of(heads, cells), true))));
         }
-        return rows;
+        // "Enter, Tab, Esc" is a list without a head
+        long alike = lines.subList(from + 1, end).stream()
+                .filter(line -> WORD.matcher(cells(line, cuts).getFirst()).lookingAt())
+                .count();
+        return 2 * alike < rows.size() || lines.get(from).chars().noneMatch(Character::isLowerCase) ? rows : List.of();
     }
 
     /** The columns at which a cell begins behind two that are blank in all lines. */

@@ -28,8 +28,8 @@ final class Suppositions {
                     + "|\\b(?:propose[sd]?|suggest(?:s|ed))(?: that| the following(?: \\w+){0,2})?:$");
 
     private static final Pattern GUESSING = Pattern.compile(
-            "(?i)\\b(?:(?:could|may|might|can) (?:mean|indicate|be (?:caused by|due to|because))(?: either| that| one of the following)?"
-                    + "|(?:possible|likely|common|typical) (?:causes|reasons)(?: are| include)?):$");
+            "(?i)(?:\\b(?:this|that|it) (?:could|may|might) (?:mean|indicate)|\\b(?:could|may|might|can) be (?:caused by|due to|because))(?: either| that| one of the following)?:$"
+                    + "|(?:^|\\. )(?:(?:the|some) )?(?:most )?(?:(?:possible|likely|common|typical) causes|possible reasons)(?: are| include)?:$");
 
     private Suppositions() {}
 

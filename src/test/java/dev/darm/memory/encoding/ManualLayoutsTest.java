@@ -28,12 +28,15 @@ class ManualLayoutsTest {
 
     @Test
     void aCaptionBelowItsTableIsNotThatOfTheNext() {
-        assertThat(texts("a.md", PRICES.formatted("Great Barn, 200 seats", "Garden Room, 15 seats")))
+        assertThat(texts(
+                        "a.md",
+                        PRICES.formatted(
+                                "Great Barn, 200 seats", "Garden Room, 15 seats\n\nAll rooms have a kitchen.")))
                 .anyMatch(row -> row.contains("Great Barn") && row.contains("$90"))
                 .anyMatch(row -> row.contains("Garden Room") && row.contains("$20"))
                 .noneMatch(row -> row.contains("Great Barn") && row.contains("$20"));
-        assertThat(texts("a.md", PRICES.formatted("Garden Room", "Prices without tax")))
-                .anyMatch(row -> row.contains("Garden Room") && row.contains("$20"));
+        assertThat(texts("a.md", PRICES.formatted("**Winter prices**", "*Prices with breakfast*")))
+                .anyMatch(row -> row.contains("Winter") && row.contains("$20"));
     }
 
     @Test
@@ -114,10 +117,15 @@ class ManualLayoutsTest {
 
     @Test
     void aTextWithTheMarksOfRestructuredTextOrAsciiDocIsReadSo() {
-        String restructured = ".. contents::\n\nThe file is ``pump.conf``.\n";
+        String restructured = ".. contents::\n\n.. _files:\n\nThe file is ``pump.conf``.\n";
         assertThat(texts("a.txt", restructured)).containsExactly("The file is `pump.conf`.");
-        assertThat(texts("a.txt", "*-l*:: Lists the pumps of linkman:pumpd[8].\n"))
-                .containsExactly("`-l`: Lists the pumps of pumpd(8).");
+        assertThat(
+                        texts(
+                                "a.txt",
+                                "*-l*:: Lists the pumps of linkman:pumpd[8].\n\nAll is told in linkman:pump[1].\nSee linkman:hose[5].\n"))
+                .contains("`-l`: Lists the pumps of pumpd(8).");
+        assertThat(texts("a.txt", "[[Shed]]\nShed\n----\n\n.NET is what the pump runs on.\n"))
+                .contains(".NET is what the pump runs on.");
     }
 
     @Test
@@ -170,5 +178,27 @@ class ManualLayoutsTest {
                 .containsExactly("Ida Berg will lead the tour.");
         assertThat(texts("a.md", "| Setting | Options |\n|---|---|\n| Snooze | 0 = off<br>1 = 5<br>2 = 10 |\n"))
                 .containsExactly("Setting: Snooze; Options: 0 = off, 1 = 5, 2 = 10");
+    }
+
+    @Test
+    void otherLayoutsThatLookSoStayAsTheyAre() {
+        assertThat(texts("a.md", "These are not likely causes:\n\n- The fuse is blown.\n"))
+                .noneMatch(one -> one.contains("Possible"));
+        assertThat(texts("a.md", "`wait` is multiplied by `tries`, their number. The default is 3."))
+                .noneMatch(one -> one.startsWith("`wait`:"));
+        assertThat(
+                        texts(
+                                "a.md",
+                                "| Day | Who | Task |\n|---|---|---|\n| Monday | Al | Bins |\n| Friday | Bo | Hall |\n| Saturday | Cy | Yard |\n| | Di | Oven |\n| | Ed | Sink |\n"))
+                .filteredOn(row -> row.contains("Saturday"))
+                .hasSize(3);
+        assertThat(texts("pack.txt", """
+                        PACK(1)          General Commands Manual          PACK(1)
+
+                        KEYS
+                               Enter   Open the file
+                               Tab     Go to the next pane
+                               Esc     Quit the program
+                        """)).noneMatch(row -> row.contains("Enter: Tab"));
     }
 }
