@@ -29,13 +29,15 @@ import java.util.UUID;
 /**
  * The file behind {@link FedFiles}: JSON lines that are only added to, so that saving and catching up cost what changed. The first line is
  * drawn anew whenever the file is written anew, which tells other commands to read it from its start. Each further one is an object of
- * paths, with {@code null} for one that is gone. Earlier builds wrote one such object and nothing else.
+ * paths, with {@code null} for one that is gone. Earlier builds wrote one such object into a file of their own, which is read
+ * until there is this one.
  */
 final class FedLog {
 
     /** So many outdated entries are never worth writing all anew. */
     private static final int SLACK = 1_000;
 
+    private final Path earlier;
     private final Path file;
 
     /** The first line; empty where there is none to add to. */
@@ -46,8 +48,10 @@ final class FedLog {
 
     private long entries;
 
-    FedLog(Path file) {
-        this.file = file;
+    /** @param earlier the file of earlier builds; the name of this one has an "l" more */
+    FedLog(Path earlier) {
+        this.earlier = earlier;
+        this.file = earlier.resolveSibling(earlier.getFileName() + "l");
     }
 
     /** Brings {@code known}, which has what was read so far, up to the file. */
@@ -58,9 +62,18 @@ final class FedLog {
             takeIn(Channels.newInputStream(channel.position(read)).readAllBytes(), known);
         } catch (NoSuchFileException e) {
             forget(known);
+            takeInEarlier(known);
         } catch (IOException e) {
             forget(known);
             throw new UncheckedIOException("cannot read " + file + ": " + Reason.of(e), e);
+        }
+    }
+
+    private void takeInEarlier(Map<Path, Fed> known) {
+        try {
+            if (Files.exists(earlier)) apply(NodeApi.JSON.readTree(earlier.toFile()), known);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + earlier + ": " + Reason.of(e), e);
         }
     }
 
@@ -72,10 +85,6 @@ final class FedLog {
     }
 
     private void takeIn(byte[] bytes, Map<Path, Fed> known) throws IOException {
-        if (read == 0 && bytes.length > 0 && bytes[0] == '{') {
-            apply(NodeApi.JSON.readTree(bytes), known);
-            return;
-        }
         int from = 0;
         for (int at = 0; at < bytes.length; at++) {
             if (bytes[at] != '\n') continue;

@@ -23,10 +23,12 @@ class FedFilesTest {
     private static final Path NOTES = Path.of("/notes");
 
     private Path file;
+    private Path log;
 
     @BeforeEach
     void lay(@TempDir Path folder) {
         file = folder.resolve("fed.json");
+        log = folder.resolve("fed.jsonl");
     }
 
     @Test
@@ -54,7 +56,7 @@ class FedFilesTest {
 
         assertThat(commands.getLast().below(NOTES)).isEqualTo(expected);
         assertThat(new FedFiles(file).below(NOTES)).isEqualTo(expected);
-        assertThat(Files.readAllLines(file)).hasSizeLessThan(100);
+        assertThat(Files.readAllLines(log)).hasSizeLessThan(100);
     }
 
     @Test
@@ -62,12 +64,12 @@ class FedFilesTest {
         FedFiles record = new FedFiles(file);
         for (int number = 0; number < 2_000; number++) record.put(note(number), fed(number));
         record.save();
-        byte[] before = Files.readAllBytes(file);
+        byte[] before = Files.readAllBytes(log);
 
         record.put(note(7), fed(1));
         record.save();
 
-        byte[] after = Files.readAllBytes(file);
+        byte[] after = Files.readAllBytes(log);
         assertThat(Arrays.copyOf(after, before.length)).isEqualTo(before);
         assertThat(after.length - before.length).isBetween(1, 200);
     }
@@ -77,7 +79,7 @@ class FedFilesTest {
         FedFiles first = new FedFiles(file);
         first.put(note(1), fed(1));
         first.save();
-        Files.writeString(file, "{\"/notes/1.md\":nu", StandardOpenOption.APPEND);
+        Files.writeString(log, "{\"/notes/1.md\":nu", StandardOpenOption.APPEND);
 
         FedFiles second = new FedFiles(file);
         second.put(note(2), fed(2));
@@ -101,9 +103,9 @@ class FedFilesTest {
 
     @Test
     void aDamagedRecordIsRefusedByItsName() throws IOException {
-        Files.writeString(file, "nothing");
+        Files.writeString(log, "nothing");
 
-        assertThatThrownBy(() -> new FedFiles(file)).hasMessageContaining("cannot read " + file);
+        assertThatThrownBy(() -> new FedFiles(file)).hasMessageContaining("cannot read " + log);
     }
 
     private static Path note(int number) {
