@@ -65,8 +65,15 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
      * Append {@code payloads} of {@code kind} (see {@link MergeRule}) to {@code branch}, which is made when it is not there.
      * Answered when they are durable on this node.
      */
-    public record Append(String branch, int kind, List<byte[]> payloads, ActorRef<AppendReply> replyTo)
-            implements Command {}
+    public record Append(
+            String branch, int kind, List<byte[]> payloads, ActorRef<AppendReply> replyTo, Optional<Duration> awaited)
+            implements Command {
+
+        /** For an asker that waits as long as it takes. Another says how long, and is refused in time where the node may not write yet. */
+        public Append(String branch, int kind, List<byte[]> payloads, ActorRef<AppendReply> replyTo) {
+            this(branch, kind, payloads, replyTo, Optional.empty());
+        }
+    }
 
     public sealed interface AppendReply {}
 
@@ -352,11 +359,19 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             for (Held one : waited) append(one.append);
         }
         // its asker has given up, and written later it would go before what was done since
-        Instant stale = world.elapsed().minus(core.aloneAfter().multipliedBy(2));
         held.removeIf(one -> {
+            Duration patience = one.append
+                    .awaited()
+                    .map(time -> time.multipliedBy(3).dividedBy(4))
+                    .orElse(core.aloneAfter().multipliedBy(2));
+            Instant stale = world.elapsed().minus(patience);
             // what is added to a set is the same whenever it is
             if (!one.since.isBefore(stale) || one.append.branch().equals(AgentsBranch.NAME)) return false;
-            one.append.replyTo().tell(new Refused("this node still fetches the branches; ask another"));
+            one.append
+                    .replyTo()
+                    .tell(
+                            new Refused(
+                                    "this node has just started and asks the others what it wrote before; nothing was written, ask again or ask another"));
             return true;
         });
         shell.carryOut(core.tick(now));

@@ -44,7 +44,9 @@ class AgentsRecordTest {
         Hash other = Hash.of("other");
         ConcurrentSkipListMap<Integer, TreeSet<Octets>> records = new ConcurrentSkipListMap<>();
         kit.spawn(AgentsRecord.create(kit.spawn(Behaviors.receiveMessage(command -> {
-            if (command instanceof BranchLedger.Append(String branch, int kind, List<byte[]> payloads, var replyTo)) {
+            if (command
+                    instanceof
+                    BranchLedger.Append(String branch, int kind, List<byte[]> payloads, var replyTo, var awaited)) {
                 assertThat(branch).isEqualTo(AgentsBranch.NAME);
                 for (byte[] payload : payloads) records.put(kind, new TreeSet<>(MergedPayloads.set(payload)));
             }

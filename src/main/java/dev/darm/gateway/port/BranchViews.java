@@ -88,7 +88,8 @@ final class BranchViews implements BranchPort {
         int number = kind(kind);
         List<byte[]> payloads = new ArrayList<>();
         for (Object value : values) payloads.add(payload(MergeRule.of(number), value));
-        return this.<BranchLedger.AppendReply>ask(ref -> new BranchLedger.Append(branch, number, payloads, ref))
+        return this.<BranchLedger.AppendReply>ask(
+                        ref -> new BranchLedger.Append(branch, number, payloads, ref, Optional.of(timeout)))
                 .thenApply(reply -> switch (reply) {
                     case BranchLedger.Appended(List<Hash> ids) -> new AppendedView(branch, hex(ids));
                     case BranchLedger.Refused(String why) ->

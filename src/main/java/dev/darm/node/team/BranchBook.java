@@ -36,7 +36,11 @@ public record BranchBook(
         return AskPattern.<BranchLedger.Command, BranchLedger.AppendReply>ask(
                         branches.get(),
                         ref -> new BranchLedger.Append(
-                                branch, MergeRule.TEXT.kind(0), List.of(text.getBytes(StandardCharsets.UTF_8)), ref),
+                                branch,
+                                MergeRule.TEXT.kind(0),
+                                List.of(text.getBytes(StandardCharsets.UTF_8)),
+                                ref,
+                                Optional.of(timeout)),
                         timeout,
                         system.scheduler())
                 .thenAccept(reply -> {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,29 @@ class ComingBackSimTest {
             assertThat(recall(fleet, "n3", "oboe"))
                     .hasSameSizeAs(NAMES)
                     .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
+        });
+    }
+
+    @Test
+    void anAppendThatANodeCannotWriteInTimeAfterItsStartIsRefusedAndNotWrittenLater() {
+        FourNodes.run(fleet -> {
+            Supplier<Boolean> append = () -> PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
+                    .append("diary", "text", List.of("paid"))
+                    .handle((view, failure) -> view != null));
+            assertThat(append.get()).isTrue();
+            fleet.nodes().forEach(SimulatedNode::crash);
+            start(fleet, "n1");
+
+            assertThat(append.get()).isFalse();
+            pass(fleet, 20);
+            assertThat(append.get()).isTrue();
+
+            assertThat(PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
+                                    .records("diary", 0, 9))
+                            .orElseThrow())
+                    .hasSize(2);
+            List.of("n2", "n3", "n4").forEach(name -> start(fleet, name));
+            pass(fleet, 60);
         });
     }
 
