@@ -8,10 +8,12 @@ import dev.darm.ledger.consensus.ConsensusDriver.Machine;
 import dev.darm.ledger.consensus.ConsensusDriver.Violation;
 import dev.darm.ledger.consensus.FaultRun.Kind;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few seeds of what {@code scripts/bft-sweep} runs thousands of. */
 class FaultRunsTest {
@@ -19,16 +21,7 @@ class FaultRunsTest {
     private static final int SEEDS = Thorough.or(3, 10);
 
     @ParameterizedTest
-    @CsvSource({
-        "4, 1, false",
-        "7, 2, false",
-        "10, 3, false",
-        "13, 4, false",
-        "4, 1, true",
-        "7, 2, true",
-        "10, 3, true",
-        "13, 4, true"
-    })
+    @CsvSource({"4, 1, false", "7, 2, false", "10, 3, false", "4, 1, true", "7, 2, true", "10, 3, true"})
     void lessThanAThirdNeitherDividesNorStopsTheOthers(int n, int byzantine, boolean fastPath) {
         int inTheStorm = 0;
         int caught = 0;
@@ -45,6 +38,13 @@ class FaultRunsTest {
 
         assertThat(inTheStorm).isPositive();
         assertThat(caught).isPositive();
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void norDoFourOfThirteen(boolean fastPath) {
+        lessThanAThirdNeitherDividesNorStopsTheOthers(13, 4, fastPath);
     }
 
     /** The checks can fail: with one Byzantine validator more, these seeds, found by trying, divide the others. */

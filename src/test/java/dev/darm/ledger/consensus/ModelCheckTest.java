@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +35,7 @@ class ModelCheckTest {
      * slow decisions and fast ones meet.
      */
     @ParameterizedTest
-    @CsvSource({"3, 2, 1, 1", "3, 2, 1, 0", "2, 3, 1, 1", "2, 3, 1, 0", "2, 2, 0, 1", "2, 2, 0, 0"})
+    @CsvSource({"3, 2, 1, 1", "2, 3, 1, 1", "2, 3, 1, 0", "2, 2, 0, 1", "2, 2, 0, 0"})
     void whatMustHoldHoldsWithTheFastPath(int rounds, int values, int byzantine, int missing) {
         for (ModelCheck.Result result : ModelCheck.checkFast(rounds, values, byzantine, missing, MANY)) {
             System.out.println(result);
@@ -42,6 +43,13 @@ class ModelCheckTest {
             assertThat(result.exhaustive()).as(result.proposers()).isTrue();
             assertThat(result.allDecide()).as(result.proposers()).isPositive();
         }
+    }
+
+    @Tag("thorough")
+    @Test
+    void theLargestSearchesFindNothingEither() {
+        whatMustHoldHoldsWithTheFastPath(3, 2, 1, 0);
+        seesAll(3, OptionalInt.empty());
     }
 
     @ParameterizedTest
@@ -63,7 +71,7 @@ class ModelCheckTest {
 
     /** Nothing is lost by the reduction: where unreduced cores get to, the search was. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2})
     void theSearchSawEveryStateOfRandomRunsThatAreNotReduced(int rounds) {
         seesAll(rounds, OptionalInt.empty());
     }

@@ -3,6 +3,7 @@ package dev.darm.ledger.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.darm.Thorough;
 import dev.darm.ledger.consensus.ConsensusDriver.Links;
 import dev.darm.ledger.consensus.ConsensusDriver.Machine;
 import dev.darm.ledger.consensus.ConsensusDriver.Violation;
@@ -38,9 +39,13 @@ class OutageRunsTest {
      * An hour in which all hear votes and nobody a proposal drives the rounds up, and the timeouts with them: to the square
      * root of the time, not to its size. When proposals are heard again, the round after the present one decides.
      */
-    @ParameterizedTest
-    @ValueSource(ints = {4, 7})
-    void anHourOfFailedRoundsIsOverWithinTwoRoundsOfTheLength(int n) {
+    @Test
+    void anHourOfFailedRoundsIsOverWithinTwoRoundsOfTheLength() {
+        failForAnHour(4);
+        if (Thorough.RUN) failForAnHour(7);
+    }
+
+    private void failForAnHour(int n) {
         ConsensusDriver driver = validators(2, n, 1);
         driver.weather = (from, to, message) -> message instanceof ConsensusOutput.Offered<String> ? Weather.LOST : 0;
         driver.start();
