@@ -17,6 +17,7 @@ import dev.darm.branch.BranchCore.Said;
 import dev.darm.branch.BranchCore.Timer;
 import dev.darm.branch.record.Authors;
 import dev.darm.branch.record.BranchEntry;
+import dev.darm.branch.record.BranchRecord;
 import dev.darm.branch.record.Equivocation;
 import dev.darm.branch.record.HybridTime;
 import dev.darm.branch.record.Leaf;
@@ -184,6 +185,8 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
 
     private static final Duration SOON = Duration.ofMillis(100);
     private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final String STARTING =
+            "this node has just started and asks the others what it wrote before; nothing was written, ask again or ask another";
     private static final int MOST_HELD = 1_000;
     private static final int BLOCKS_AT_ONCE = 64;
 
@@ -358,25 +361,24 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             held.clear();
             for (Held one : waited) append(one.append);
         }
-        // its asker has given up, and written later it would go before what was done since
         held.removeIf(one -> {
-            Duration patience = one.append
-                    .awaited()
-                    .map(time -> time.multipliedBy(3).dividedBy(4))
-                    .orElse(core.aloneAfter().multipliedBy(2));
-            Instant stale = world.elapsed().minus(patience);
-            // what is added to a set is the same whenever it is
-            if (!one.since.isBefore(stale) || one.append.branch().equals(AgentsBranch.NAME)) return false;
-            one.append
-                    .replyTo()
-                    .tell(
-                            new Refused(
-                                    "this node has just started and asks the others what it wrote before; nothing was written, ask again or ask another"));
+            if (!isStale(one)) return false;
+            one.append.replyTo().tell(new Refused(STARTING));
             return true;
         });
         shell.carryOut(core.tick(now));
         if (log.isLong()) log.moveUp(core.compact());
         timers.startSingleTimer("tick", new Tick(), core.isBusy() ? SOON : untilTheFullSecond(now));
+    }
+
+    /** Its asker is about to give up, and written later it would go before what was done since. What is added to a set is the same whenever it is. */
+    private boolean isStale(Held one) {
+        Duration patience = one.append
+                .awaited()
+                .map(time -> time.multipliedBy(3).dividedBy(4))
+                .orElse(core.aloneAfter().multipliedBy(2));
+        return one.since.isBefore(world.elapsed().minus(patience))
+                && !one.append.branch().equals(AgentsBranch.NAME);
     }
 
     /** All nodes look at once, so that what is due at the same time is made at the same time. */
@@ -429,23 +431,26 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
         switch (said) {
             case Said.Submit(var anchor) -> ground.ledger().tell(new Validator.Submit(anchor, heard));
             case Said.Announce(String branch, Leaf head) -> heads.put(branch, head);
-            case Said.Caught(Equivocation evidence) ->
-                getContext()
-                        .getLog()
-                        .warn(
-                                "an author of a branch contradicted itself, {}: its records count in no merge of {}. After a disk was put back from a copy, give it another key"
-                                        + " (docs/operations.md, \"Damage, copies and restoring\"). {}",
-                                ground.authors()
-                                        .name(evidence.one().record().author())
-                                        .orElse("no node of now"),
-                                evidence.one().record().branch(),
-                                evidence);
+            case Said.Caught(Equivocation evidence) -> warnOf(evidence);
             case Said.NotTaken(String from, String why) ->
                 getContext().getLog().warn("not taken from {}: {}", from, why);
             case Said.ToPeer told -> {}
             case Said.Appended answer -> {}
             case Said.Refused answer -> {}
         }
+    }
+
+    private void warnOf(Equivocation evidence) {
+        BranchRecord record = evidence.one().record();
+        String author = ground.authors().name(record.author()).orElse("no node of now");
+        getContext()
+                .getLog()
+                .warn(
+                        "an author of a branch contradicted itself, {}: its records count in no merge of {}. After a disk was put back"
+                                + " from a copy, give it another key (docs/operations.md, \"Damage, copies and restoring\"). {}",
+                        author,
+                        record.branch(),
+                        evidence);
     }
 
     // ---- the others
