@@ -15,6 +15,8 @@ final class References {
 
     private static final ClassDesc INSTANCES = ClassDesc.of("dev.darm.sim.weave.Instances");
 
+    private static final ClassDesc HANDING_OVER = ClassDesc.of("java.util.concurrent.SynchronousQueue");
+
     private static final ClassDesc CHANCES = ClassDesc.of("dev.darm.sim.weave.Chances");
 
     /** The methods of {@link Chances} in place of constructors without arguments, by the descriptors of their classes. */
@@ -55,13 +57,17 @@ final class References {
         String owner = method.owner().descriptorString();
         String receiver = Instances.receiver(
                 owner.substring(1, owner.length() - 1), method.methodName() + method.lookupDescriptor());
-        // an offer without a time never waits, and a serialized reference to it can be read only as it was
-        if (receiver == null
-                || method.methodName().equals("offer")
-                        && method.invocationType().parameterCount() == 2) return null;
+        if (receiver == null || isPlainOffer(method)) return null;
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor())
                 .insertParameterTypes(0, ClassDesc.ofInternalName(receiver));
         return MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, INSTANCES, method.methodName(), type);
+    }
+
+    /** One without a time neither waits nor hands over, and a serialized reference to it can be read only as it was. */
+    private static boolean isPlainOffer(DirectMethodHandleDesc method) {
+        return method.methodName().equals("offer")
+                && method.invocationType().parameterCount() == 2
+                && !method.owner().equals(HANDING_OVER);
     }
 
     private static @Nullable ConstantDesc constructor(DirectMethodHandleDesc method) {

@@ -30,6 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -177,6 +179,16 @@ class LikeRealThreadsTest {
             named.get().interrupt();
             for (Thread other : others) other.join();
             return ends;
+        });
+        PROGRAMS.put("a reference to offer hands over to who waits", () -> {
+            SynchronousQueue<String> queue = new SynchronousQueue<>();
+            Predicate<String> offer = queue::offer;
+            Thread taker = started(() -> queue.poll(10, TimeUnit.SECONDS));
+            while (taker.isAlive()) {
+                if (offer.test("one")) return "handed over";
+                Thread.sleep(10);
+            }
+            return "kept";
         });
         PROGRAMS.put("a started thread is unparked", () -> {
             Thread parked = started(LockSupport::park);
