@@ -70,7 +70,7 @@ public final class BranchLedger extends AbstractBehavior<BranchLedger.Command> {
             String branch, int kind, List<byte[]> payloads, ActorRef<AppendReply> replyTo, Optional<Duration> awaited)
             implements Command {
 
-        /** For an asker that waits as long as it takes. Another says how long, and is refused in time where the node may not write yet. */
+        /** For an asker that does not say how long it waits. Another is refused before it gives up, where the node may not write yet. */
         public Append(String branch, int kind, List<byte[]> payloads, ActorRef<AppendReply> replyTo) {
             this(branch, kind, payloads, replyTo, Optional.empty());
         }

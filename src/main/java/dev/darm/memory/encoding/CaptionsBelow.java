@@ -39,21 +39,21 @@ final class CaptionsBelow {
             all.add(new Captioned(at, caption));
             at = behindBlank(lines, caption + 1);
         }
-        List<String> captions =
-                all.stream().map(one -> lines.get(one.caption())).toList();
-        // the last one heads a list
-        if (all.size() < 2
-                || at < lines.size() && BlockMarks.listMark(lines.get(at)) > 0
-                || !captions.stream().allMatch(line -> line.chars().anyMatch(Character::isDigit))
-                || captions.stream()
-                                .map(line -> line.replaceAll("[\\p{L}\\p{N}\\s/'.-]+", ""))
-                                .distinct()
-                                .count()
-                        > 1) return List.of();
-        Set<String> shared =
-                new HashSet<>(Terms.informative(lines.get(all.getFirst().caption())));
-        all.forEach(one -> shared.retainAll(Terms.informative(lines.get(one.caption()))));
-        return shared.isEmpty() ? List.of() : all;
+        boolean lastHeadsAList = at < lines.size() && BlockMarks.listMark(lines.get(at)) > 0;
+        if (all.size() < 2 || lastHeadsAList) return List.of();
+        return areAlike(all.stream().map(one -> lines.get(one.caption())).toList()) ? all : List.of();
+    }
+
+    private static boolean areAlike(List<String> captions) {
+        if (!captions.stream().allMatch(line -> line.chars().anyMatch(Character::isDigit))) return false;
+        if (captions.stream().map(CaptionsBelow::signs).distinct().count() > 1) return false;
+        Set<String> shared = new HashSet<>(Terms.informative(captions.getFirst()));
+        captions.forEach(line -> shared.retainAll(Terms.informative(line)));
+        return !shared.isEmpty();
+    }
+
+    private static String signs(String line) {
+        return line.replaceAll("[\\p{L}\\p{N}\\s/'.-]+", "");
     }
 
     private static boolean isCaption(String line) {

@@ -249,7 +249,7 @@ public final class Instances extends QueueWaits {
     public static void acquire(Semaphore semaphore) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) semaphore.acquire();
-        else ThreadSignals.await(here, once(semaphore::tryAcquire), Long.MAX_VALUE);
+        else until(here, semaphore::tryAcquire, Long.MAX_VALUE);
     }
 
     public static void acquire(Semaphore semaphore, int permits) throws InterruptedException {
@@ -280,7 +280,7 @@ public final class Instances extends QueueWaits {
         Surroundings here = WorldThread.here();
         return here == null
                 ? semaphore.tryAcquire(timeout, unit)
-                : ThreadSignals.await(here, once(semaphore::tryAcquire), unit.toNanos(timeout));
+                : until(here, semaphore::tryAcquire, unit.toNanos(timeout));
     }
 
     public static <T extends @Nullable Object> T get(Future<T> future) throws InterruptedException, ExecutionException {
