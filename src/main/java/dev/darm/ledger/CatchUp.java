@@ -1,6 +1,8 @@
 package dev.darm.ledger;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,6 +17,9 @@ final class CatchUp {
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
 
+    /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
+    static final int TICKS_OF_SILENCE = 5;
+
     private static final int MOST_KNOWN = 4_096;
 
     /** Characters; no node has a longer name. */
@@ -27,6 +32,7 @@ final class CatchUp {
     private Optional<String> asked = Optional.empty();
     private String last = "";
     private int waited;
+    private int ticks;
 
     /** The height of the own chain when blocks were asked for last. */
     private long askedAbove;
@@ -137,9 +143,18 @@ final class CatchUp {
     Optional<String> tick() {
         Optional<String> late = asked.isPresent() && ++waited >= PATIENCE_TICKS ? asked : Optional.empty();
         if (late.isPresent()) asked = Optional.empty();
-        distrusted.replaceAll((peer, ticks) -> ticks - 1);
-        distrusted.values().removeIf(ticks -> ticks <= 0);
+        distrusted.replaceAll((peer, left) -> left - 1);
+        distrusted.values().removeIf(left -> left <= 0);
+        ticks++;
         return late;
+    }
+
+    /** The peers to tell at this tick that the chain reaches {@code own}: those not known to be as far, and the others in turn. */
+    List<String> toTell(long own) {
+        List<String> due = new ArrayList<>();
+        int turn = ticks;
+        for (String peer : peers) if (++turn % TICKS_OF_SILENCE == 0 || height(peer) < own) due.add(peer);
+        return due;
     }
 
     private Optional<String> firstHigher(Iterable<String> peers, long own, long least, boolean whole) {

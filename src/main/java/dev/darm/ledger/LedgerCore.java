@@ -55,9 +55,6 @@ import java.util.random.RandomGenerator;
  */
 public final class LedgerCore {
 
-    /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
-    static final int TICKS_OF_SILENCE = 5;
-
     /** Of what waits too long, so many payloads are told again a tick. */
     private static final int GOSSIPED_AGAIN = 1_024;
 
@@ -83,6 +80,7 @@ public final class LedgerCore {
 
     private final ForkWatch forks = new ForkWatch();
     private final Following following;
+    private final Rejoining rejoining;
     private final RulesWatch watch;
 
     /** How high others were known to be at the last tick. */
@@ -92,7 +90,6 @@ public final class LedgerCore {
     private final Lull lull = new Lull();
     private final SortedSet<String> answered = new TreeSet<>();
     private SortedSet<String> connected = Collections.emptySortedSet();
-    private int ticks;
     private Optional<Payload> oldestAtTick = Optional.empty();
     private ChainState state;
     private Effects<LedgerEntry, ConsensusInput<Block>, Said> effects = new Effects<>();
@@ -119,6 +116,7 @@ public final class LedgerCore {
         this.settings = settings;
         this.nonces = nonces;
         this.following = new Following(new Taking(), new ChainVerifier(genesis, rules, settings.trusted()), settings);
+        this.rejoining = new Rejoining(node, following.catchUp());
         this.hearing = new Hearing(genesis);
         this.mempool = new Mempool(settings.mempool());
         this.values = new BlockValues(state, rules, mempool::waits, settings.clockDrift());
@@ -231,8 +229,10 @@ public final class LedgerCore {
             case PeerMessage.Reached(String from, long height) -> {
                 boolean met = following.catchUp().height(from) >= 0;
                 following.catchUp().reached(from, height);
+                // it may not have had this node in reach when it was told, and signs nothing until it knows
+                if (!met && connected.contains(from)) tellHeight(from);
                 // what was decided before this node was in reach is not on its way to it
-                int onItsWay = consensus.isPresent() ? 1 : met ? EarlyBlocks.MOST : 0;
+                int onItsWay = !met ? 0 : consensus.isPresent() ? 1 : EarlyBlocks.MOST;
                 if (height > tip().height() + onItsWay) following.askForBlocks();
             }
             case PeerMessage.BlockRequest(String from, long first) -> sendBlocks(from, first);
@@ -266,9 +266,7 @@ public final class LedgerCore {
         SortedSet<String> before = connected;
         connected = Collections.unmodifiableSortedSet(others);
         following.connected(connected);
-        for (String peer : connected) {
-            if (!before.contains(peer)) to(peer, new PeerMessage.Reached(node, tip().height()));
-        }
+        for (String peer : connected) if (!before.contains(peer)) tellHeight(peer);
         return done(now);
     }
 
@@ -277,7 +275,8 @@ public final class LedgerCore {
         answered.clear();
         serving.tick().forEach(this::sendBlocks);
         following.tick();
-        tellHeight();
+        rejoining.tick(tip().height(), connected);
+        following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
         // what found the mempool full, or was dropped from it, is brought again
         accused.values().forEach(evidence -> mempool.add(evidence.payload()));
         List<Payload> waiting = mempool.first(GOSSIPED_AGAIN, settings.blockBytes());
@@ -289,14 +288,8 @@ public final class LedgerCore {
         return done(now);
     }
 
-    /** Who is not known to be as far hears it at every tick, the others in turn. */
-    private void tellHeight() {
-        int turn = ++ticks;
-        for (String peer : connected) {
-            turn++;
-            if (following.catchUp().height(peer) < tip().height() || turn % TICKS_OF_SILENCE == 0)
-                to(peer, new PeerMessage.Reached(node, tip().height()));
-        }
+    private void tellHeight(String peer) {
+        to(peer, new PeerMessage.Reached(node, tip().height()));
     }
 
     boolean hasWork() {
@@ -357,10 +350,11 @@ public final class LedgerCore {
 
     /** Begins what can begin, and hands over all that is to be done. */
     private List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done(Instant now) {
+        boolean rejoins = rejoining.lasts(tip().height(), validators(), connected);
         if (!isIdle()) lull.end().ifPresent(due -> decideOn(due, now));
         consensus.ifPresent(core -> {
             if (core.awaitsValue()) offer(core.height(), core.round(), now);
-            if (tip().height() + 1 < forgottenBelow) return;
+            if (rejoins || tip().height() + 1 < forgottenBelow) return;
             while (core.height() <= tip().height() && (!mempool.isEmpty() || core.knowsOf(tip().height() + 1)))
                 decideOn(new ConsensusInput.Begin<>(tip().height() + 1), now);
         });
@@ -520,7 +514,12 @@ public final class LedgerCore {
 
         @Override
         public void commit(CommittedBlock block, Instant now) {
+            key.flatMap(own -> rejoining.loss(block, own.publicKey(), recalled)).ifPresent(effects::publish);
+            // the others' block may overtake their last votes
+            boolean deciding =
+                    consensus.filter(core -> core.height() == block.height()).isPresent();
             LedgerCore.this.commit(block);
+            if (deciding) spread(block);
             decideOn(new ConsensusInput.Settled<>(tip().height()), now);
         }
 

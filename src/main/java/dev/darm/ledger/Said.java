@@ -43,6 +43,18 @@ public sealed interface Said {
         }
     }
 
+    /** This validator has signed the block of {@code height}, and knew nothing of that when it started. */
+    record Forgot(long height) implements Warning {
+
+        @Override
+        public String words() {
+            return "this validator has signed block " + height
+                    + " and has no record of it: its data were lost, or put back from a copy. It fetches the"
+                    + " others' blocks before it votes. If the chain stood still in mid-vote meanwhile, give it another key (docs/operations.md,"
+                    + " \"Damage, copies and restoring\")";
+        }
+    }
+
     /** Other validators decide from the next block on. */
     record Succeeded(long height, ValidatorSet before, ValidatorSet after) implements Warning {
 

@@ -113,7 +113,7 @@ public final class BadPeerMessages implements Abused {
                 (payload, validators) -> Optional.empty(),
                 SETTINGS,
                 new Random(1));
-        core.connected(new TreeSet<>(NAMES), now);
+        LedgerNet.meet(core, NAMES, now);
 
         Block one = ChainState.of(genesis)
                 .propose(KEYS.get(1).publicKey(), genesis.time().plusSeconds(1), 1, List.of(payload("one")));

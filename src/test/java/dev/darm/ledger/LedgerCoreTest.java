@@ -50,7 +50,7 @@ class LedgerCoreTest {
     private final List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
 
     LedgerCoreTest() {
-        core.connected(new TreeSet<>(NAMES), NOW);
+        LedgerNet.meet(core, NAMES, NOW);
     }
 
     @Test
@@ -109,7 +109,7 @@ class LedgerCoreTest {
     void anEmptyBlockAndADoubledPayloadAreNotVotedFor() {
         for (List<Payload> payloads : List.of(List.<Payload>of(), List.of(payload("x"), payload("x")))) {
             core = core(Optional.of(KEYS.getFirst()));
-            core.connected(new TreeSet<>(NAMES), NOW);
+            LedgerNet.meet(core, NAMES, NOW);
             done.clear();
             Block bad = ChainState.of(GENESIS).propose(KEYS.get(1).publicKey(), NOW, 1, payloads);
 
@@ -200,11 +200,11 @@ class LedgerCoreTest {
         tell(new PeerMessage.Reached("delta", 0));
         done.clear();
 
-        for (int tick = 0; tick < LedgerCore.TICKS_OF_SILENCE; tick++) done.addAll(core.tick(NOW));
+        for (int tick = 0; tick < CatchUp.TICKS_OF_SILENCE; tick++) done.addAll(core.tick(NOW));
 
         assertThat(told("beta")).isEqualTo(1);
         assertThat(told("gamma")).isEqualTo(1);
-        assertThat(told("delta")).isEqualTo(LedgerCore.TICKS_OF_SILENCE);
+        assertThat(told("delta")).isEqualTo(CatchUp.TICKS_OF_SILENCE);
     }
 
     private long told(String peer) {
@@ -303,7 +303,7 @@ class LedgerCoreTest {
                 (payload, set) -> payload.equals(payload("bad")) ? Optional.of("it is bad") : Optional.empty(),
                 settings("mempool.payloads = 2"),
                 new Random(1));
-        core.connected(new TreeSet<>(NAMES), NOW);
+        LedgerNet.meet(core, NAMES, NOW);
 
         LedgerCore.Submissions submissions = core.submit(
                 List.of(payload("one"), payload("one"), payload("bad"), payload("two"), payload("three")), NOW);

@@ -68,6 +68,8 @@ public final class LedgerNet {
     /** Blocks that did not hold, as the nodes said that were sent them. */
     public final List<Said.BadBlock> refused = new ArrayList<>();
 
+    final List<Said.Forgot> losses = new ArrayList<>();
+
     private final Agenda agenda = new Agenda();
     private final Random random;
 
@@ -107,6 +109,12 @@ public final class LedgerNet {
                 .withFallback(ConfigFactory.parseResources("reference/ledger.conf"))
                 .resolve()
                 .getConfig("darm"));
+    }
+
+    /** Has {@code core} reach the nodes of these {@code names}, and hear that they have no block. */
+    public static void meet(LedgerCore core, List<String> names, Instant now) {
+        core.connected(new TreeSet<>(names), now);
+        for (String name : names) core.hear(new PeerMessage.Reached(name, 0), now);
     }
 
     /** Forgets a dead node and its disk. */
@@ -254,6 +262,7 @@ public final class LedgerNet {
                 case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) -> {
                     if (said instanceof Said.Equivocation accusation) accusations.add(accusation);
                     if (said instanceof Said.BadBlock bad) refused.add(bad);
+                    if (said instanceof Said.Forgot loss) losses.add(loss);
                     if (said instanceof Said.Spread(CommittedBlock block, SortedSet<String> to))
                         carryOutBroadcast(broadcast.spread(BLOCKS, block.bytes(), to, clock()));
                     if (said instanceof Said.Judged(Hash id, Acceptance verdict)) {

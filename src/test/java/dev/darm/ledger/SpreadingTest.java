@@ -23,13 +23,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decided blocks on their way to nodes that have no seat. */
 class SpreadingTest {
 
     private static final List<String> FOLLOWERS = List.of("epsilon", "eta", "iota", "kappa", "theta", "zeta");
 
-    private final LedgerNet net = new LedgerNet(GENESIS, 5);
+    private LedgerNet net = new LedgerNet(GENESIS, 5);
 
     private void start() {
         for (int i = 0; i < 4; i++) net.start(NAMES.get(i), Optional.of(KEYS.get(i)));
@@ -45,8 +47,11 @@ class SpreadingTest {
         return net.nodes.values().stream().mapToLong(count).sum();
     }
 
-    @Test
-    void eachBlockComesToEachFollowerOnceAndNobodyAsksForIt() {
+    /** With some of these a proposer is given its own block before it has the votes for it. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 5, 10})
+    void eachBlockComesToEachFollowerOnceAndNobodyAsksForIt(long seed) {
+        net = new LedgerNet(GENESIS, seed);
         start();
         for (int i = 1; i <= 20; i++) {
             net.node("alpha").submit(payload("claim " + i));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.ledger.LedgerCore;
 import dev.darm.ledger.LedgerEntry;
+import dev.darm.ledger.LedgerNet;
 import dev.darm.ledger.LedgerRun;
 import dev.darm.ledger.PeerMessage;
 import dev.darm.ledger.Said;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,7 +48,7 @@ class TamperedBlockTest {
     private final List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done = new ArrayList<>();
 
     TamperedBlockTest() {
-        core.connected(new TreeSet<>(NAMES), NOW);
+        LedgerNet.meet(core, NAMES, NOW);
     }
 
     /** Whoever passes a proposal on can change its payloads; its signature verifies as before. */
