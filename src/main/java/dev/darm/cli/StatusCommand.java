@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,6 +105,7 @@ final class StatusCommand implements Callable<Integer> {
                     .orElseGet(() -> Collections.max(answers, Comparator.comparingLong(one -> one.path("height")
                             .asLong())));
             details(best, out);
+            copies(answers, out);
             if (!best.path("ready").asBoolean())
                 out.printf(
                         "           no node is ready: that is only what %s has read and heard so far%n",
@@ -201,6 +203,25 @@ final class StatusCommand implements Callable<Integer> {
         String waiting = status.path("waiting").asText("");
         boolean forked = status.path("step").asText().equals(LedgerStatus.FORKED);
         if (!waiting.isEmpty()) out.println("           " + (forked ? "" : "not moving: ") + waiting);
+    }
+
+    /** The documents that have one copy or none, by all nodes: each knows its own. */
+    private static void copies(List<JsonNode> answers, PrintWriter out) {
+        ToLongFunction<JsonNode> lost =
+                status -> status.path("counts").path("documents lost").asLong();
+        JsonNode worst = Collections.max(answers, Comparator.comparingLong(lost));
+        if (lost.applyAsLong(worst) > 0)
+            out.printf(
+                    "copies     no node in reach keeps %s; the log of %s has the names. Start any node that is away, or feed them again%n",
+                    Plural.of(lost.applyAsLong(worst), "document"),
+                    worst.path("node").asText());
+        for (JsonNode status : answers) {
+            long single = status.path("counts").path("documents here only").asLong();
+            if (single > 0)
+                out.printf(
+                        "copies     %s has the only copy of %s: leave its data alone until the others have theirs%n",
+                        status.path("node").asText(), Plural.of(single, "document"));
+        }
     }
 
     /** The names that several members have which all answer, each with their addresses. */

@@ -34,6 +34,20 @@ public enum Meter {
             "documents",
             LIBRARY,
             "Documents that this node has still to read for claims."),
+    DOCUMENTS_SINGLE(
+            "documents here only",
+            "darm_documents_single_copy",
+            GAUGE,
+            "documents",
+            LIBRARY,
+            "Documents that lie on this node only, though two heads are to keep each."),
+    DOCUMENTS_LOST(
+            "documents lost",
+            "darm_documents_lost",
+            GAUGE,
+            "documents",
+            LIBRARY,
+            "Documents that this node has heard of since its start, and that no node in reach keeps any more."),
 
     STM_CLAIMS(
             "stm claims",

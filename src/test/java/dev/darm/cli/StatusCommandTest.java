@@ -57,6 +57,22 @@ class StatusCommandTest {
     }
 
     @Test
+    void documentsWithOneCopyOrNoneAreToldOfByWhicheverNodeKnows() throws IOException {
+        String status = """
+                {"node": "%s", "ready": true, "members": [], "counts": {"documents here only": %d, "documents lost": %d}}""";
+        try (CannedNode wiped = new CannedNode().says("/darm/status", 200, status.formatted("node-1", 0, 0));
+                CannedNode other = new CannedNode().says("/darm/status", 200, status.formatted("node-2", 5, 1))) {
+
+            assertThat(CannedNode.run("status", "--node", wiped.address() + "," + other.address())
+                            .out())
+                    .contains(
+                            "no node in reach keeps 1 document; the log of node-2",
+                            "node-2 has the only copy of 5 documents");
+            assertThat(wiped.darm("status").out()).doesNotContain("copies");
+        }
+    }
+
+    @Test
     void aNodeThatSleepsIsNotTakenForOneThatHangs() throws IOException {
         try (CannedNode node = new CannedNode();
                 CannedNode asleep = new CannedNode()) {

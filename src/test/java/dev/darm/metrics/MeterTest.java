@@ -48,6 +48,8 @@ class MeterTest {
                 .containsExactlyInAnyOrder(
                         "documents",
                         "documents to study",
+                        "documents here only",
+                        "documents lost",
                         "team agents",
                         "model calls",
                         "router outcomes",

@@ -20,6 +20,8 @@ final class PartCounts {
         EnumMap<Meter, Long> counts = new EnumMap<>(Meter.class);
         counts.put(Meter.DOCUMENTS, (long) library.documents());
         counts.put(Meter.DOCUMENTS_TO_STUDY, (long) library.unstudied());
+        counts.put(Meter.DOCUMENTS_SINGLE, (long) library.single());
+        counts.put(Meter.DOCUMENTS_LOST, (long) library.lost());
         return counts;
     }
 

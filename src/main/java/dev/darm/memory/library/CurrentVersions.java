@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The newest version of each document that this node has heard of. One without a passage says that the document was withdrawn. For a
@@ -79,9 +80,25 @@ final class CurrentVersions {
                 .ifPresent(known -> keepers.put(known.uri(), node.intern()));
     }
 
-    /** {@code node} takes back all that it said. */
-    void forgetKeeper(String node) {
-        keepers.values().removeIf(node::equals);
+    /** {@code node} takes back all that it said; whether it had said anything. */
+    boolean forgetKeeper(String node) {
+        return keepers.values().removeIf(node::equals);
+    }
+
+    /** The newest version of {@code uri}, unless it is a withdrawal or another node says that it keeps it. */
+    Optional<Entry> withoutKeeper(String uri) {
+        return withdrawn.contains(uri) || keepers.containsKey(uri) ? Optional.empty() : find(uri);
+    }
+
+    /** Whether {@code content} is the newest version of {@code uri}, and no withdrawal. */
+    boolean says(String uri, Hash content) {
+        return !withdrawn.contains(uri)
+                && find(uri).filter(newest -> newest.content().equals(content)).isPresent();
+    }
+
+    /** Of all documents that were heard of, in order. */
+    Stream<String> uris() {
+        return byUri.keySet().stream();
     }
 
     /** {@code node} is out of reach from {@code now} on. */

@@ -6,6 +6,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.library.LibraryMessage.Entry;
 import dev.darm.memory.library.LibraryMessage.Place;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -50,11 +51,20 @@ final class KeptVersions {
         if (version != null) version.copies().add(node);
     }
 
-    /** Notes that {@code node} keeps nothing, until it says otherwise; whether that is news. */
-    boolean forgetCopiesAt(String node) {
-        boolean any = false;
-        for (Version version : versions.values()) any |= version.copies().remove(node);
-        return any;
+    /** Notes that {@code node} keeps nothing, until it says otherwise, and gives the versions that it was known to keep. */
+    List<Hash> forgetCopiesAt(String node) {
+        List<Hash> were = new ArrayList<>();
+        versions.forEach((content, version) -> {
+            if (version.copies().remove(node)) were.add(content);
+        });
+        return were;
+    }
+
+    /** Whether {@code node} is known to keep all of {@code contents}. */
+    boolean areAt(String node, List<Hash> contents) {
+        return contents.stream()
+                .map(versions::get)
+                .allMatch(version -> version == null || version.copies().contains(node));
     }
 
     /** Of a passage, or of a whole {@code document}. */

@@ -110,7 +110,11 @@ public final class Library extends AbstractBehavior<Library.Command> {
     /** How much is kept here. */
     public record GetStatistics(ActorRef<Statistics> replyTo) implements Command {}
 
-    public record Statistics(int documents, int unstudied, long records) {}
+    /**
+     * @param single documents that lie on this node only
+     * @param lost documents that it has heard of and that no node in reach keeps
+     */
+    public record Statistics(int documents, int unstudied, int single, int lost, long records) {}
 
     /** How many versions of these documents this node has still to study. */
     public record CountUnstudied(FedNames fed, ActorRef<Integer> replyTo) implements Command {}
@@ -281,7 +285,8 @@ public final class Library extends AbstractBehavior<Library.Command> {
             case ListLatestWords(String agent, String project, int most, ActorRef<Words> replyTo) ->
                 replyTo.tell(new Words(core.newest().latest(agent, project, most)));
             case GetStatistics(ActorRef<Statistics> replyTo) ->
-                replyTo.tell(new Statistics(core.documents(), core.unstudied(), log.next()));
+                replyTo.tell(
+                        new Statistics(core.documents(), core.unstudied(), core.single(), core.lost(), log.next()));
             case CountUnstudied(FedNames fed, ActorRef<Integer> replyTo) -> replyTo.tell(core.unstudied(fed));
             case ReadBy(ActorRef<ToStudy> agent) -> {
                 reader = Optional.of(agent);
@@ -421,7 +426,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
         @Override
         public void publish(LibraryMessage news) {
-            throw new IllegalStateException("the library publishes nothing: " + news);
+            if (!(news instanceof LibraryMessage.Lost lost))
+                throw new IllegalStateException("the library publishes only losses: " + news);
+            getContext().getLog().warn("{}", lost.words());
         }
 
         @Override

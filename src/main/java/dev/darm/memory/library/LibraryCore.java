@@ -19,6 +19,7 @@ import dev.darm.memory.library.LibraryMessage.InReach;
 import dev.darm.memory.library.LibraryMessage.Keep;
 import dev.darm.memory.library.LibraryMessage.KeptToo;
 import dev.darm.memory.library.LibraryMessage.Located;
+import dev.darm.memory.library.LibraryMessage.Lost;
 import dev.darm.memory.library.LibraryMessage.Outcome;
 import dev.darm.memory.library.LibraryMessage.Overdue;
 import dev.darm.memory.library.LibraryMessage.Place;
@@ -92,6 +93,7 @@ public final class LibraryCore {
     private final TreeMap<String, Deadline> absentUntil = new TreeMap<>();
     private SortedSet<String> inReach;
     private final MissingCopies missing;
+    private final LostDocuments lost;
     private int orphans;
 
     /** When what is away, put off or lacks copies is looked through again. */
@@ -111,6 +113,7 @@ public final class LibraryCore {
         this.heads = new TreeSet<>(heads);
         this.inReach = new TreeSet<>(List.of(self));
         this.missing = new MissingCopies(self, versions, sparing, studies, this::isStudied);
+        this.lost = new LostDocuments(self, versions, current);
     }
 
     // ------------------------------------------------------------------ state
@@ -150,6 +153,16 @@ public final class LibraryCore {
 
     public int documents() {
         return current.size();
+    }
+
+    /** Documents whose newest version lies on this node only; some seconds late. */
+    int single() {
+        return missing.single();
+    }
+
+    /** Documents that no node in reach keeps; a minute late. */
+    int lost() {
+        return lost.count();
     }
 
     /** The documents of {@code source} of which this node has heard, by URI; without those that have no passage any more. */
@@ -231,7 +244,7 @@ public final class LibraryCore {
             case Sparing(String from) -> onSparing(from, now, out);
             case Ask ask -> onAsk(ask, out);
             case Here here -> onHere(here, out);
-            case FeedReply _, Located _, Found _, Copy _, Study _ ->
+            case FeedReply _, Located _, Found _, Copy _, Study _, Lost _ ->
                 throw new IllegalArgumentException("the library says this and is never told it: " + message);
         }
         return out;
@@ -274,6 +287,7 @@ public final class LibraryCore {
             out.persist(new LibraryEvent.Kept(feed.document(), custodians, at));
             out.sendOthers(new Catalogue(self, List.of(new Entry(feed.document().uri(), content, at))));
         }
+        if (replicas.isEmpty() && heads.size() > 1) missing.lookAgain();
         if (replicas.isEmpty()) acknowledge(content, 1, out);
         else ask(new Request(content, true, replicas, Optional.of(document), -1), out);
         out.send(self, new Review());
@@ -441,6 +455,7 @@ public final class LibraryCore {
         for (String node : arrived) sendCatalogue(node, out);
         for (Request request : requests.values()) request.next().addAll(arrived);
         missing.lookWhenCalm(now);
+        lost.waitForCalm(now);
         assign(now);
         onReview(now, out);
     }
@@ -448,10 +463,9 @@ public final class LibraryCore {
     /** A withdrawal of what this node studied is kept and studied here too: whoever took it in may know neither that text, nor what still waits of it. */
     private void onCatalogue(
             Catalogue catalogue, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        if (catalogue.beginsAnew()) current.forgetKeeper(catalogue.from());
-        if (catalogue.beginsAnew() && versions.forgetCopiesAt(catalogue.from())) {
-            missing.lookWhenCalm(now);
-            out.send(self, new Review());
+        if (catalogue.beginsAnew()) {
+            if (lost.forget(catalogue.from(), now)) missing.lookWhenCalm(now);
+            if (lost.isDue()) out.send(self, new Review());
         }
         for (Entry entry : catalogue.entries()) {
             boolean readHere = current.withdrawnBy(entry)
@@ -504,6 +518,12 @@ public final class LibraryCore {
             // while some are away, and once when it is known what others keep
             if (!absentUntil.isEmpty() || missing.isFirstLook(now)) assign(now);
             else studies.rested();
+            lost.look(now, out);
+            missing.count(
+                    heads,
+                    inReach,
+                    (content, version) -> current.says(version.uri(), content) && !waiters.containsKey(content),
+                    now);
             missing.make(heads, inReach, now, out);
         }
         // with a low battery slowly, but nothing stays unread for ever
@@ -515,7 +535,7 @@ public final class LibraryCore {
             Optional<Hash> newest = replacement(version, next.get());
             out.send(self, new Study(new Place(version.record(), -1), next.get(), version.previous(), newest));
         }
-        if (unstudied.isEmpty() && !missing.mayLack()) out.cancel("review");
+        if (unstudied.isEmpty() && !missing.mayLack() && !lost.isDue()) out.cancel("review");
         else out.schedule("review", REVIEW, new Review());
     }
 

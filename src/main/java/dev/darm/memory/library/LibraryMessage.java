@@ -174,6 +174,21 @@ public sealed interface LibraryMessage {
      */
     record Study(Place place, Hash content, Optional<Hash> previous, Optional<Hash> newest) implements LibraryMessage {}
 
+    /** These documents were heard of, and no node in reach keeps them any more. */
+    record Lost(List<String> uris) implements LibraryMessage {
+
+        private static final int MOST_NAMED = 50;
+
+        String words() {
+            return "documents that no node in reach keeps, since one came back without its data (%d): %s%s. What was agreed on stays, the rest of them is lost."
+                            .formatted(
+                                    uris.size(),
+                                    String.join(", ", uris.subList(0, Math.min(uris.size(), MOST_NAMED))),
+                                    uris.size() > MOST_NAMED ? ", …" : "")
+                    + " Start any node that is away, or feed them again";
+        }
+    }
+
     /** A record of this node's log, and the passage in its document ({@code -1}: the whole document). */
     record Place(long record, int passage) {}
 }

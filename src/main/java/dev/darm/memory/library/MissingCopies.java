@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The making of copies of what too few heads keep: after heads changed, or one of them lost its disk. */
@@ -37,6 +38,11 @@ final class MissingCopies {
 
     private Deadline calmFrom = Deadline.NEVER;
     private int attempts;
+
+    /** From then on the catalogues of nodes that came have had their time. */
+    private Deadline countFrom = Deadline.PASSED;
+
+    private int single;
 
     /** From then on it counts as having been calm, however nodes come and go. */
     private Deadline settled = Deadline.NEVER;
@@ -63,6 +69,7 @@ final class MissingCopies {
         else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, SETTLES_WITHIN);
         mayLack = true;
         calmFrom = Deadline.after(now, LibraryCore.CALM);
+        countFrom = Deadline.after(now, LibraryCore.PATIENCE);
         attempts = 0;
     }
 
@@ -92,6 +99,24 @@ final class MissingCopies {
     /** Whether none was asked for since it became calm. */
     boolean isFirstLook(Instant now) {
         return attempts == 0 && isCalm(now);
+    }
+
+    /** How many of the versions that matter lay on this node only, at the last {@link #count}. */
+    int single() {
+        return single;
+    }
+
+    /** Counts the versions that {@code matter} and that no other node keeps; none in a fleet of one head, which is to keep one copy. */
+    void count(SortedSet<String> heads, SortedSet<String> inReach, BiPredicate<Hash, Version> matter, Instant now) {
+        if (!mayLack || !countFrom.isOver(now)) return;
+        single = 0;
+        if (heads.size() > 1)
+            versions.all().forEach((content, version) -> {
+                if (version.copies().size() == 1
+                        && version.custodians().stream()
+                                .noneMatch(node -> !node.equals(self) && keeps(node, version, inReach))
+                        && matter.test(content, version)) single++;
+            });
     }
 
     /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */

@@ -91,7 +91,7 @@ class NodePartsTest {
     private static final class Node {
         ActorRef<Library.Command> library = kit.spawn(Behaviors.receive(Library.Command.class)
                 .onMessage(Library.GetStatistics.class, asked -> {
-                    asked.replyTo().tell(new Library.Statistics(7, 2, 9));
+                    asked.replyTo().tell(new Library.Statistics(7, 2, 0, 0, 9));
                     return Behaviors.same();
                 })
                 .build());

@@ -161,6 +161,7 @@ final class LibraryFleet {
         final TreeMap<Long, LibraryMessage> replies = new TreeMap<>();
         final TreeMap<String, LibraryMessage> timers = new TreeMap<>();
         final List<Study> studies = new ArrayList<>();
+        final List<LibraryMessage> published = new ArrayList<>();
 
         Node(String name, LibraryFleet fleet) {
             this.name = name;
@@ -215,7 +216,7 @@ final class LibraryFleet {
                         timers.put(timer.key(), timer.message());
                     case Effect.Cancel<LibraryEvent, LibraryMessage, LibraryMessage>(String key) -> timers.remove(key);
                     case Effect.Publish<LibraryEvent, LibraryMessage, LibraryMessage> news ->
-                        throw new AssertionError(news);
+                        published.add(news.news());
                 }
             }
         }

@@ -1,0 +1,86 @@
+package dev.darm.memory.library;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.library.LibraryMessage.Catalogue;
+import dev.darm.memory.library.LibraryMessage.Lost;
+import dev.darm.world.Deadline;
+import dev.darm.world.Effects;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The search for lost documents: those that this node has heard of, and that nobody keeps since a node came back without its data.
+ *
+ * <p>Of a document that lies elsewhere a node knows one keeper only. So whoever finds that another has lost copies tells all what it keeps itself, and
+ * what nobody has spoken for some time after that is lost.
+ */
+final class LostDocuments {
+
+    private final String self;
+    private final KeptVersions versions;
+    private final CurrentVersions current;
+
+    /** The versions of this node that others kept too before they came back. */
+    private final Map<String, List<Hash>> keptBefore = new TreeMap<>();
+
+    private boolean doubts;
+    private Deadline told = Deadline.NEVER;
+    private Deadline heard = Deadline.NEVER;
+    private List<String> lost = List.of();
+
+    LostDocuments(String self, KeptVersions versions, CurrentVersions current) {
+        this.self = self;
+        this.versions = versions;
+        this.current = current;
+    }
+
+    /** {@code node} takes back all that it said it keeps; whether some of that lies here too. */
+    boolean forget(String node, Instant now) {
+        doubts |= current.forgetKeeper(node);
+        List<Hash> shared = versions.forgetCopiesAt(node);
+        if (!shared.isEmpty())
+            keptBefore.computeIfAbsent(node, _ -> new ArrayList<>()).addAll(shared);
+        waitForCalm(now);
+        return !shared.isEmpty();
+    }
+
+    /** Nodes came or went, and need time to tell what they keep. */
+    void waitForCalm(Instant now) {
+        told = Deadline.after(now, LibraryCore.CALM);
+        heard = Deadline.after(now, LibraryCore.CALM.multipliedBy(2));
+    }
+
+    /** Whether {@link #look} has something left to do. */
+    boolean isDue() {
+        return doubts || !keptBefore.isEmpty();
+    }
+
+    /** To be called before missing copies are made, which would hide that they were lost. */
+    void look(Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (!keptBefore.isEmpty() && told.isOver(now)) {
+            if (keptBefore.entrySet().stream().anyMatch(one -> !versions.areAt(one.getKey(), one.getValue())))
+                Catalogue.inParts(self, versions.entries(), LibraryCore.CATALOGUE_MAX)
+                        .forEach(out::sendOthers);
+            keptBefore.clear();
+        }
+        if (!doubts || !heard.isOver(now)) return;
+        doubts = false;
+        List<String> before = lost;
+        lost = current.uris().filter(this::isLost).toList();
+        if (!lost.isEmpty() && !lost.equals(before)) out.publish(new Lost(lost));
+    }
+
+    /** How many of those that were found have neither turned up, nor been fed again or withdrawn. */
+    int count() {
+        return (int) lost.stream().filter(this::isLost).count();
+    }
+
+    private boolean isLost(String uri) {
+        return current.withoutKeeper(uri)
+                .filter(newest -> versions.get(newest.content()) == null)
+                .isPresent();
+    }
+}

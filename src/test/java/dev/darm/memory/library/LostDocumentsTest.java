@@ -1,0 +1,92 @@
+package dev.darm.memory.library;
+
+import static dev.darm.memory.library.LibraryFleet.document;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.claim.Document;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+
+class LostDocumentsTest {
+
+    private static final List<String> NAMES = List.of("a", "b", "c");
+
+    @Test
+    void aDocumentHasOneCopyUntilTheNodeThatLostItHasAnother() {
+        LibraryFleet fleet = new LibraryFleet("a", "b", "c");
+        Document document = document("doc", "one");
+        String replica = fleet.node("a").replicaFor(document);
+        fleet.feed(replica, document("other", "two"));
+        fleet.feed(replica, document("other"));
+        fleet.feed("a", document);
+        fleet.tell("a", new LibraryMessage.StudyDone(document.content()));
+        fleet.rest();
+        assertThat(fleet.node("a").core.single()).isZero();
+
+        wipe(fleet, replica);
+        fleet.now = fleet.now.plus(LibraryCore.REVIEW);
+        fleet.fireTimers("a");
+        assertThat(fleet.node("a").core.single()).isEqualTo(1);
+
+        fleet.rest();
+        assertThat(fleet.node("a").core.single()).isZero();
+    }
+
+    @Test
+    void aDocumentWhoseTwoKeepersWereWipedIsNamedUntilItIsFedAgain() {
+        LibraryFleet fleet = new LibraryFleet("a", "b", "c");
+        Document document = document("doc", "one");
+        fleet.feed("a", document);
+        List<String> keepers = fleet.keepers(document);
+        LibraryFleet.Node witness = fleet.node(keepers.contains("b") ? "c" : "b");
+
+        keepers.forEach(name -> wipe(fleet, name));
+        pass(fleet);
+
+        assertThat(witness.published).containsExactly(new LibraryMessage.Lost(List.of("doc")));
+        assertThat(witness.core.lost()).isEqualTo(1);
+        fleet.feed("a", document);
+        assertThat(witness.core.lost()).isZero();
+    }
+
+    @Property(tries = 60)
+    void whatIsCalledLostLiesNowhereAndWhatLiesNowhereIsCalledLostByWhoHeardOfIt(@ForAll long seed) {
+        Random random = new Random(seed);
+        LibraryFleet fleet = new LibraryFleet("a", "b", "c", "witness");
+        List<Document> documents = new ArrayList<>();
+        for (int step = 0; step < 12; step++) {
+            String name = NAMES.get(random.nextInt(NAMES.size()));
+            switch (random.nextInt(4)) {
+                case 0 -> wipe(fleet, name);
+                case 1 -> pass(fleet);
+                default -> {
+                    documents.add(document("doc-" + step, "text " + step));
+                    fleet.feed(name, documents.getLast());
+                }
+            }
+        }
+        pass(fleet);
+
+        assertThat(fleet.node("witness").core.lost())
+                .isEqualTo(documents.stream()
+                        .filter(one -> fleet.keepers(one).isEmpty())
+                        .count());
+    }
+
+    private static void wipe(LibraryFleet fleet, String name) {
+        fleet.kill(name);
+        fleet.join(name);
+    }
+
+    /** Two minutes, a review at a time. */
+    private static void pass(LibraryFleet fleet) {
+        for (int review = 0; review < 24; review++) {
+            fleet.now = fleet.now.plus(LibraryCore.REVIEW);
+            List.copyOf(fleet.nodes.keySet()).forEach(fleet::fireTimers);
+        }
+    }
+}
