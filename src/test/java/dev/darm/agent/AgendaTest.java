@@ -250,4 +250,17 @@ class AgendaTest {
     void otherQuestionsAreForNone(String question) {
         assertThat(AgendaQuery.of(question, SATURDAY)).isEmpty();
     }
+
+    @Test
+    void aDayOfTheWeekWithoutADateComesBehindWhatHasTheDate() throws IOException {
+        AgentWithNotes club = new AgentWithNotes(Optional.empty());
+        try {
+            club.learn("regatta.md", "On Saturday, the boats are weighed at 9:00. The supper is on 16 January 2027.");
+
+            assertThat(items(club.ask("What is on 16 January 2027?")).getFirst())
+                    .contains("supper");
+        } finally {
+            club.close();
+        }
+    }
 }

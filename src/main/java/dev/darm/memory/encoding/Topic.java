@@ -49,8 +49,19 @@ public final class Topic {
     private static final Pattern AND_ANOTHER = Pattern.compile(
             "(?i:and|(?:and )?(?:what|how) about) (?:for |of )?(\\p{L}[\\p{L}\\p{N}.-]{1,40}?|\\p{Lu}\\p{L}{1,20} \\p{Lu}\\p{L}{1,20})(?:['\u2019]s)? ?\\??");
 
+    private static final Pattern AND_A_THING = Pattern.compile(
+            "(?i:and|(?:and )?(?:what|how) about) (?:for )?((?:the|an?|my|our)(?: [\\p{L}-]++){1,3}|\\p{Ll}++ \\p{Ll}++) ?\\??");
+
+    /** A question that asks one thing of a thing, which another can take the place of. */
+    private static final Pattern ON_A_THING = Pattern.compile(
+            "(?i)((?:when|where|what time|how much|how long|how big|how old)(?:['\u2019]s| is| are| was| were) |how much (?:does|do) (?=.* cost\\W*$))"
+                    + "(?:[\\p{L}'\u2019-]++ ){0,3}?[\\p{L}-]++(| cost) ?\\??");
+
     private static final Pattern NO_NAME = Pattern.compile(
             "(?i).+(?:ed|ing|[ia]ble|ful|ous|ive|al|ant|ent)|(?:any|some|every|no)(?:one|body)|people|new|wrong|right|next|due|left|best");
+
+    private static final Pattern NO_THING = Pattern.compile(
+            "(?i)next|last|previous|other|first|second|one|time|date|price|cost|address|location|place|\\p{L}*day|week|weekend|month|year");
 
     private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
 
@@ -75,7 +86,7 @@ public final class Topic {
     public static String resolve(String question, List<String> before) {
         Language language = Language.of(question);
         if (language != Language.ENGLISH) return withTopic(question, language, before);
-        Optional<String> again = askedAgain(question, before);
+        Optional<String> again = askedAgain(question, before).or(() -> askedOfAnother(question, before));
         if (again.isPresent()) return again.get();
         String named = withModifiers(question, before);
         // "she" stays who she was, whatever thing was asked about meanwhile
@@ -116,6 +127,27 @@ public final class Topic {
                 .map(topic -> topic.replaceFirst("['\u2019]s(?: .*)?$", ""))
                 .filter(whole::contains)
                 .map(topic -> whole.replace(topic, name.get()));
+    }
+
+    /** The same for a thing without a name: "How much is the tractor?", "And the trolley?". */
+    private static Optional<String> askedOfAnother(String question, List<String> before) {
+        return onlyThing(question).flatMap(thing -> before.reversed().stream()
+                .filter(earlier -> onlyThing(earlier).isEmpty())
+                .findFirst()
+                .filter(whole -> !PRONOUN.matcher(whole).find())
+                .map(whole -> ON_A_THING.matcher(whole.strip()))
+                .filter(Matcher::matches)
+                .map(whole -> whole.group(1) + thing + whole.group(2) + "?"));
+    }
+
+    /** "And next week?" and "And the one before?" ask on about the same. */
+    private static Optional<String> onlyThing(String question) {
+        return Optional.of(AND_A_THING.matcher(question.strip()))
+                .filter(Matcher::matches)
+                .map(and -> and.group(1))
+                .filter(thing -> Texts.words(thing.replaceFirst("(?i)^(?:the|an?|my|our) ", "")).stream()
+                        .noneMatch(word -> StopWords.isFunction(word)
+                                || NO_THING.matcher(word).matches()));
     }
 
     private static Optional<String> onlyName(String question) {

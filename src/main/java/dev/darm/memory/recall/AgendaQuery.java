@@ -198,9 +198,9 @@ public record AgendaQuery(List<LocalDate> days) {
         return IN_WORDS.format(days.getFirst()) + (days.size() == 1 ? "" : " to " + IN_WORDS.format(days.getLast()));
     }
 
-    /** Those of {@code found} that belong on the list: by day and time, and else as their sources have them. */
+    /** Those of {@code found} that belong on the list: by day and time, and else as their sources have them. "On Saturday" in a note without a date may mean any, and comes last. */
     public List<Candidate> among(List<Candidate> found) {
-        record Item(Candidate claim, LocalDate day, int minute) {}
+        record Item(Candidate claim, LocalDate day, boolean guessed, int minute) {}
         List<Candidate> believed = found.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();
@@ -220,16 +220,20 @@ public record AgendaQuery(List<LocalDate> days) {
                             .matcher(one.sources().getFirst().uri() + "\n" + one.heading())
                             .find()
                     || TO_BE_FILLED.matcher(one.heading() + text).find()) continue;
+            Occasion occasion = Occasion.of(text, one.heading());
             Optional<LocalDate> day = days.isEmpty()
                     ? Optional.of(LocalDate.MAX).filter(_ -> OpenTasks.isTask(text, one.heading()))
-                    : days.stream()
-                            .filter(Occasion.of(text, one.heading())::isOn)
-                            .findFirst();
+                    : days.stream().filter(occasion::isOn).findFirst();
             if (day.isPresent() && !dropped.has(one))
-                items.add(new Item(one, day.get(), days.isEmpty() ? 0 : minute(text)));
+                items.add(new Item(
+                        one,
+                        day.get(),
+                        !days.isEmpty() && occasion.isOfAnyWeek() && !Occasion.repeats(text),
+                        days.isEmpty() ? 0 : minute(text)));
         }
         return items.stream()
-                .sorted(Comparator.comparing(Item::day)
+                .sorted(Comparator.comparing(Item::guessed)
+                        .thenComparing(Item::day)
                         .thenComparingInt(Item::minute)
                         .thenComparing(item -> item.claim.sources().getFirst().uri())
                         .thenComparingInt(

@@ -157,6 +157,11 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
         return key + " " + year;
     }
 
+    /** Whether it names days of the week only. */
+    boolean isOfAnyWeek() {
+        return keys.stream().allMatch(key -> key.endsWith("DAY"));
+    }
+
     boolean isOn(LocalDate day) {
         return keysOf(day).stream().anyMatch(keys::contains) && holds.test(day);
     }
