@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import dev.darm.cli.conversion.NotConverted;
+import dev.darm.gateway.port.Oddities;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.TextCoverage;
@@ -65,6 +66,7 @@ final class DryRun {
                 out.println(text.uri());
                 show(TextCoverage.of(text.uri(), text.text(), readable));
                 readable.leftOut().ifPresent(why -> out.println("  " + why));
+                Oddities.of(readable.parts(), Instant.now()).ifPresent(odd -> out.println("  " + odd));
             }
         }
     }

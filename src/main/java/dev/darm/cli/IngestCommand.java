@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "ingest",
         mixinStandardHelpOptions = true,
         description = {
-            "Feeds Markdown (.md), AsciiDoc, reStructuredText, Org, wiki pages (.wiki), LaTeX, plain text, HTML, PDF, DOCX, XLSX, PPTX, ODT, ODS, ODP, RTF, EPUB, calendars, contacts, subtitles, notebooks, exports of programs for notes, mail"
+            "Feeds Markdown (.md), AsciiDoc, reStructuredText, Org, wiki pages (.wiki, .textile), LaTeX, plain text, HTML, PDF, DOCX, XLSX, PPTX, ODT, ODS, ODP, RTF, EPUB, calendars, contacts, subtitles, notebooks, exports of programs for notes, mail"
                     + " (.eml, .mbox), exported chats (.json), exports of Joplin (.jex), records (.csv, .tsv, .yaml, .json; fields that are"
                     + " named as passwords or keys are not read), and facts in JSON (.jsonl, .json: {\"text\":…} or"
                     + " {\"subject\":…,\"relation\":…,\"object\":…,\"source\":…,\"time\":…}, or the memory file of the MCP"

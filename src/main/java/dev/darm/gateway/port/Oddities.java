@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The warnings for whoever feeds a document that is taken, but not all of which will count. */
-final class Oddities {
+public final class Oddities {
 
     /** Tomorrow is not too late, in any zone. */
     private static final int DAYS_AHEAD = 2;
@@ -22,7 +22,7 @@ final class Oddities {
     private Oddities() {}
 
     /** One sentence for each kind of thing that is odd, with the line of its first passage; empty when nothing is. */
-    static Optional<String> of(List<Document> parts, Instant now) {
+    public static Optional<String> of(List<Document> parts, Instant now) {
         LocalDate latest = LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(DAYS_AHEAD);
         String all = Stream.of(
                         found(
@@ -33,7 +33,8 @@ final class Oddities {
                                 parts,
                                 passage -> !Deception.shown(passage.heading() + passage.text())
                                         .equals(passage.heading() + passage.text()),
-                                "characters that do not show, which the heads vote against"),
+                                "characters that do not show" + firstUnseen(parts)
+                                        + ", which the heads vote against: type it anew"),
                         found(
                                 parts,
                                 passage -> SaidAt.of(passage.heading())
@@ -43,6 +44,19 @@ final class Oddities {
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
         return Optional.of(all).filter(words -> !words.isEmpty());
+    }
+
+    /** Its number, by which an editor finds it. */
+    private static String firstUnseen(List<Document> parts) {
+        return parts.stream()
+                .flatMap(part -> part.passages().stream())
+                .map(passage -> passage.heading() + passage.text())
+                .filter(text -> !Deception.shown(text).equals(text))
+                .flatMapToInt(String::codePoints)
+                .filter(c -> Deception.shown(Character.toString(c)).isEmpty())
+                .mapToObj(" (U+%04X)"::formatted)
+                .findFirst()
+                .orElse("");
     }
 
     private static Optional<String> found(List<Document> parts, Predicate<Passage> odd, String what) {

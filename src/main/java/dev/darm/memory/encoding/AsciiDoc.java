@@ -27,7 +27,7 @@ final class AsciiDoc {
     private static final Pattern REPEATED = Pattern.compile("(\\d{1,3})\\*.*");
     private static final Pattern ITEM = Pattern.compile("\\s*(\\*{1,5}|-|\\.{1,5}|\\d{1,4}\\.)\\s+(\\S.*)");
     private static final Pattern TERM = Pattern.compile("\\s*(\\S.{0,200}?)(?:::+|;;)(?:\\s+(\\S.*))?");
-    private static final Pattern BOLD = Pattern.compile("(?<![\\w*`])\\*{1,2}([\\w-][^*`]{0,100})\\*{1,2}");
+    private static final Pattern BOLD = Pattern.compile("(?<![\\w*`])\\*{1,2}([\\w<-][^*`]{0,100})\\*{1,2}");
     private static final Pattern HINT = Pattern.compile("(?:NOTE|TIP|IMPORTANT|WARNING|CAUTION):\\s+");
     private static final Pattern BLOCK_MACRO =
             Pattern.compile("(?:image|include|video|audio|toc|ifdef|ifndef|ifeval|endif)::.*");

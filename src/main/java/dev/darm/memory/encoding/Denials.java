@@ -49,7 +49,7 @@ final class Denials {
      */
     static void mark(List<String> lines, int above, List<Integer> items) {
         String lead = lead(lines, above);
-        boolean leadsIn = lead.endsWith(":") || Place.announces(lead);
+        boolean leadsIn = lead.endsWith(":") || LeadIns.announces(lead);
         denial(lead, leadsIn)
                 .filter(any -> !becomeOneClaim(lines, items, leadsIn))
                 .ifPresent(words -> items.forEach(at -> before(words, lines, at)));

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, or {@code .txt} with its marks), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, or {@code .txt} with its marks), that of Jira, Confluence and Redmine ({@code .textile}, {@code .confluence}, {@code .jira}, or {@code .txt} with its headings), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -126,7 +126,7 @@ public final class DocumentReader {
                 ? written
                 : written.stream().map(HiddenCharacters::without).toList();
         return switch (found) {
-            case MARKDOWN, ASCIIDOC, ORG, WIKI, LATEX -> {
+            case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, LATEX -> {
                 List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
                 List<Passage> passages = MarkdownPassages.of(uri, markdown);
                 // what is typeset has no breaks but those that its commands make
@@ -186,6 +186,9 @@ public final class DocumentReader {
                         .map(LeadIns::endingLabels)
                         .flatMap(List::stream)
                         .flatMap(passage -> LooseItems.withLeadIns(passage).stream())
+                        .flatMap(passage -> TableRemarks.beside(passage).stream())
+                        .map(OuterItems::withNamesThatHead)
+                        .map(LooseItems::withDefinitions)
                         .map(HeadedList::whole)
                         .flatMap(List::stream)
                         .map(InnerPoints::of)
@@ -275,6 +278,7 @@ public final class DocumentReader {
         RESTRUCTURED_TEXT,
         ORG,
         WIKI,
+        JIRA,
         LATEX,
         CSV,
         YAML,
@@ -288,6 +292,7 @@ public final class DocumentReader {
                 case ASCIIDOC -> AsciiDoc.asMarkdown(lines);
                 case ORG -> OrgMode.asMarkdown(lines);
                 case WIKI -> WikiText.asMarkdown(lines);
+                case JIRA -> JiraText.asMarkdown(lines);
                 case LATEX -> Latex.asMarkdown(lines);
                 case MARKDOWN, RESTRUCTURED_TEXT, CSV, YAML, JSON_LINES, JSON, TEXT -> lines;
             };
@@ -299,6 +304,8 @@ public final class DocumentReader {
             if (name.matches(".*\\.(?:adoc|asciidoc)")) return ASCIIDOC;
             if (name.endsWith(".rst")) return RESTRUCTURED_TEXT;
             if (name.endsWith(".org") && OrgMode.is(lines)) return ORG;
+            if (name.matches(".*\\.(?:textile|confluence|jira)")
+                    || name.matches(".*\\.(?:txt|wiki)") && JiraText.is(lines) && !ChatPassages.is(lines)) return JIRA;
             if (name.endsWith(".wiki") || name.endsWith(".mediawiki")) return WIKI;
             if (name.endsWith(".tex")) return LATEX;
             if (name.endsWith(".csv") || name.endsWith(".tsv")) return CSV;

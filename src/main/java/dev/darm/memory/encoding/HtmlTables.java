@@ -61,14 +61,30 @@ final class HtmlTables {
         String first = lower(given.getFirst().inside());
         boolean atTheSide = HEAD_AT_THE_SIDE.matcher(first).lookingAt()
                 && !rows.getFirst().getFirst().isBlank();
-        boolean headed = rows.size() + 2 > lines.size()
+        boolean headed = rows.size() + 1 == lines.size()
                 || !atTheSide
                         && (next(lower(html), "<th", 0) >= 0
                                 || TableLines.namesColumns(rows.getFirst().stream()
                                         .map(MarkdownInline::plain)
                                         .toList()));
         List<String> written = TableLines.of(rows, headed);
-        return written.size() > lines.size() ? lines : TableLines.filling(written, lines.size());
+        return TableLines.filling(
+                written.size() > lines.size() ? List.of(inOneLine(html, rows, headed)) : written, lines.size());
+    }
+
+    /** A table that has more rows than lines, as a list with breaks that are no lines of the file, between the words around it. */
+    private static String inOneLine(String html, List<List<String>> rows, boolean headed) {
+        List<List<String>> cells = rows.stream()
+                .map(row ->
+                        row.stream().map(cell -> TableLines.plain(cell).strip()).toList())
+                .toList();
+        List<String> heads = headed ? cells.getFirst() : List.of();
+        List<String> parts =
+                new ArrayList<>(List.of(html.substring(0, lower(html).indexOf(BEGIN))));
+        for (List<String> row : cells.subList(headed ? 1 : 0, cells.size())) parts.add(TableLines.asItem(heads, row));
+        parts.add(html.substring(lower(html).lastIndexOf(END)));
+        parts.removeIf(part -> MarkdownInline.plain(part).isBlank());
+        return String.join("\u2028\u2028", parts);
     }
 
     /** @param tag the one that opens it */

@@ -23,6 +23,11 @@ final class LeadIns {
     private static final Pattern ANNOUNCES =
             Pattern.compile("(?i)\\b(?:follow(?:s|ing)|below|these|some)(?:\\s++[^\\s:]++){0,4}:$");
 
+    /** The same word where it means "after" or "obeying": "the day following a holiday", "on the following Monday". */
+    private static final Pattern COMES_AFTER = Pattern.compile(
+            "(?i)(?<!\\bthe )\\bfollowing (?:the|an?|this|that|his|her|its|my|our|your|their|each|any|every|them|it|up)\\b"
+                    + "|\\bthe following (?:\\p{L}*day|week|weekend|month|year|morning|evening|night)\\b(?= *+[.,!]| (?:at|in|by|if|and|or|the|we)\\b)");
+
     private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
     private static final Pattern PERSON =
@@ -55,6 +60,12 @@ final class LeadIns {
         return kept(
                 paragraph,
                 last -> words(last) >= FEWEST_WORDS && !ANNOUNCES.matcher(last).find() || standsAlone(last));
+    }
+
+    /** Whether {@code paragraph} ends with a sentence that a list completes, and does not only have the word for that. */
+    static boolean announces(String paragraph) {
+        return Place.announces(paragraph)
+                && Place.announces(COMES_AFTER.matcher(paragraph).replaceAll("then"));
     }
 
     /** The words of a paragraph that only names what the next ones hold, as "Secretary:" does; empty for any other. */
@@ -105,9 +116,11 @@ final class LeadIns {
                 String end = lines[last].stripTrailing();
                 String text = Texts.folded(String.join(" ", List.of(lines).subList(item, last + 1)))
                         .strip();
-                // a step is followed by the next one, whatever it says
+                // a step is followed by the next one, whatever it says; and a sentence completes none
                 if (Place.announces(text)
                         && (Character.isDigit(text.charAt(0))
+                                || !announces(text)
+                                || areSentences(lines[at].strip())
                                 || !ANNOUNCES
                                         .matcher(text.substring(0, text.length() - 1) + ":")
                                         .find())) {

@@ -35,7 +35,24 @@ final class LooseItems {
     private static final Pattern BROKEN_NAME =
             Pattern.compile("@?\\p{L}[\\p{L}\\d_'-]{0,30}(?: \\p{Lu}[\\p{L}.'-]{0,30}){0,2} {2,}");
 
+    /** "Deputy - the head of a single building", as all of its item. */
+    private static final Pattern DEFINITION = Pattern.compile(
+            "(?m)^[-*+] \\p{Lu}[^\\n:]{1,60}? [-\u2013\u2014] (?:an?|the) [^\\n]{15,600}[\\p{L})](?=\\n\\n|\\n[-*+] |\\z)");
+
+    private static final Pattern STEP = Pattern.compile("\\d{1,2}[.)] .{3,200}[\\p{L}\\p{N})`]\\.?\\s*+");
+
     private LooseItems() {}
+
+    /** {@code passage} with a full stop behind each definition that has no verb, where there is no heading: it would be lost. */
+    static Passage withDefinitions(Passage passage) {
+        if (!new Place(passage.heading()).isUnknown()
+                || BlockMarks.listMark(passage.text()) == 0
+                || passage.text().contains("```")) return passage;
+        String text = DEFINITION
+                .matcher(passage.text())
+                .replaceAll(one -> Assertion.states(one.group().substring(2)) ? "$0" : "$0.");
+        return text.equals(passage.text()) || text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
+    }
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
     static void mend(List<String> lines, int from) {
@@ -47,12 +64,24 @@ final class LooseItems {
             if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
             if (BlockMarks.listMark(line) > 0) lettered(lines, at + 1);
             else if (line.stripTrailing().endsWith(":")) address(lines, BlockMarks.behindBlank(lines, at + 1));
+            if (STEP.matcher(line).matches()) command(lines, at);
             if (BlockMarks.heading(line).isPresent()) people(lines, BlockMarks.behindBlank(lines, at + 1));
             List<Integer> items = below(lines, at);
             if (items.isEmpty()) continue;
             if (BlockMarks.listMark(line) == 0) fields(lines, at, items);
             else takeVerdict(lines, at, items);
         }
+    }
+
+    /** A numbered step leads in the command right below it, with a colon or without: under its heading alone that would not say what it is for. */
+    private static void command(List<String> lines, int step) {
+        int fence = BlockMarks.behindBlank(lines, step + 1);
+        if (fence + 2 >= lines.size() || !lines.get(fence).strip().startsWith("```")) return;
+        String first = lines.get(fence + 1).strip();
+        if (ClaimExtractor.isForAShell(lines.get(fence).strip().substring(3).strip(), first)
+                && lines.get(fence + 2).strip().equals("```")
+                && first.length() <= ClaimExtractor.CODE_CHARS)
+            lines.set(step, Texts.withoutClosing(lines.get(step), ". \t") + ":");
     }
 
     /** Markdown knows no items "a." and "b.", and each letter would end the sentence before it. */

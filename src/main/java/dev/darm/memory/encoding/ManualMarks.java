@@ -29,8 +29,9 @@ final class ManualMarks {
     private static final Pattern TITLE =
             Pattern.compile("\\b(?:title|label|name|summary)\\s*=\\s*[\"']([^\"']{1,200})[\"']");
 
-    /** {@code :::tip[Title]}, {@code :::tip Title}, {@code :::}. */
-    private static final Pattern COLONS = Pattern.compile("\\s*:{3,}\\s*(?:[\\w-]+)?(?:\\[([^]]*)]|\\s+(\\S.*))?\\s*");
+    /** {@code :::tip[Title]}, {@code :::tip Title}, <code>:::card[Title]{icon="boat"}</code>, {@code :::}. */
+    private static final Pattern COLONS =
+            Pattern.compile("\\s*:{3,}\\s*(?:[\\w-]+)?(?:\\[([^]]*)]|\\s+(\\S.*))?(?:\\{[^{}]*})?\\s*");
 
     /** {@code !!! note "Title"}, {@code ??? note}, {@code === "Windows"}. */
     private static final Pattern INDENTED =
@@ -58,7 +59,7 @@ final class ManualMarks {
 
     private static String first(Matcher found) {
         String title = found.group(1) != null ? found.group(1) : found.group(2);
-        if (title == null) return NoteMarks.warning(found.group().replaceAll("\\P{L}", ""));
+        if (title == null) return NoteMarks.warning(found.group().replaceAll("\\{.*|\\P{L}", ""));
         return title.startsWith("{") ? "" : title.strip();
     }
 }

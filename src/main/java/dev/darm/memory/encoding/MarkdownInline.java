@@ -188,7 +188,7 @@ final class MarkdownInline {
             out.append(inside);
             return end + 1;
         }
-        String name = inside.replaceFirst("(?s)^/?([a-zA-Z0-9]*).*$", "$1").toLowerCase(Locale.ROOT);
+        String name = inside.replaceFirst("(?s)^/?([a-zA-Z0-9-]*).*$", "$1").toLowerCase(Locale.ROOT);
         if (!TAGS.contains(name) && !isTag(inside, name, end)) return at;
         Matcher raised = RAISED.matcher(text).region(at, text.length());
         if (raised.lookingAt()) {
@@ -205,7 +205,7 @@ final class MarkdownInline {
 
     /** Whether {@code <inside>} is a tag of some program, and no {@code <name>} in whose place something belongs. */
     private boolean isTag(String inside, String name, int end) {
-        if (name.isEmpty()) return false;
+        if (name.isEmpty() || name.startsWith("-")) return false;
         if (inside.startsWith("/") || inside.endsWith("/") || inside.indexOf("=\"") > 0) return true;
         int close = text.indexOf("</" + inside + ">", end, Math.min(text.length(), end + LONGEST_SPAN));
         return close >= 0;

@@ -106,6 +106,7 @@ final class MarkdownPassages {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
         List<String> lines = MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(source)), callOuts);
         SecretsInCode.withhold(lines);
+        Preamble.lift(lines);
         NoteFacts front = NoteFacts.of(lines);
         MarkdownPassages reading = new MarkdownPassages(
                 uri,
@@ -510,7 +511,7 @@ final class MarkdownPassages {
         int next = behindBlank(lines, to);
         return next < lines.size()
                 && BlockMarks.listMark(lines.get(next)) > 0
-                && Place.announces(MarkdownInline.plain(String.join(" ", lines.subList(from, to))));
+                && LeadIns.announces(MarkdownInline.plain(String.join(" ", lines.subList(from, to))));
     }
 
     private boolean interrupts(int at) {

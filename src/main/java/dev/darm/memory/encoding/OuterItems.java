@@ -27,7 +27,23 @@ final class OuterItems {
     private static final Pattern TURNS =
             Pattern.compile("(?:But|However|Instead|Actually|Otherwise|Now|In fact|Unlike)\\b");
 
+    /** A name with a full stop, and the mark of an item below it. */
+    private static final Pattern CLOSED_NAME = Pattern.compile(
+            "(?m)^((?<margin> *+)[-*+] (?<name>[\\p{L}\\p{N}][^\\s.]{0,40}+(?: [^\\s.]{1,40}+){0,2}))\\.(?= *+\\n\\k<margin>[ \\t]++(?:[-*+]|\\d{1,2}\\.) )");
+
     private OuterItems() {}
+
+    /** {@code passage} without the full stop behind a name that has items below it: with it, "Greenhouse." would not head "Closed since May". */
+    static Passage withNamesThatHead(Passage passage) {
+        if (!passage.text().contains(".\n") || !isPlain(passage)) return passage;
+        String text = CLOSED_NAME
+                .matcher(passage.text())
+                .replaceAll(one -> Assertion.words(one.group("name")).stream().anyMatch(Assertion::verb)
+                                || Place.decides(one.group("name"))
+                        ? "$0"
+                        : "$1");
+        return text.equals(passage.text()) ? passage : passage.withText(text);
+    }
 
     /**
      * {@code passage} with the fragments below an item behind its colon, where it is too long to stand before them: of "… Guests must never:" only "Leave the gas on" would be

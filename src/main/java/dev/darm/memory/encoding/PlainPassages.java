@@ -48,6 +48,10 @@ final class PlainPassages {
     private static final Pattern UNCLOSED = Pattern.compile("[\\p{L}\\p{N}]\\)?\\z");
     private static final int FEWEST_WORDS = 4;
 
+    /** The only heading without a letter, for a sum is underlined too: a version of three parts, or any with its day. */
+    private static final Pattern RELEASE = Pattern.compile(
+            "\\d{1,2}\\.\\d{1,2}\\.\\d{1,2}|\\d{1,3}(?:\\.\\d{1,3}){1,3}[-\u2013/( ]{1,5}\\d{4}-\\d\\d-\\d\\d\\)?");
+
     private static final String UNDERLINES = "=-~^\"*#+";
 
     /** Ends the paragraph before code, in reStructuredText; it may be all of that paragraph. */
@@ -456,7 +460,9 @@ final class PlainPassages {
         String line = lines.get(at + 1).strip();
         if (line.length() < 3 || line.length() + 1 < text.length() || UNDERLINES.indexOf(line.charAt(0)) < 0)
             return false;
-        return line.chars().allMatch(c -> c == line.charAt(0)) && text.chars().anyMatch(Character::isLetter);
+        return line.chars().allMatch(c -> c == line.charAt(0))
+                && (text.chars().anyMatch(Character::isLetter)
+                        || RELEASE.matcher(text).matches());
     }
 
     private void read(int at) {

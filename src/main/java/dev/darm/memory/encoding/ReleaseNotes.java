@@ -49,8 +49,8 @@ public final class ReleaseNotes {
 
     /** A heading that is a release and no numbered clause: it says so, or has a day behind its number. */
     private static final Pattern HEADING = Pattern.compile(
-            "(?i)(?:(?:.{0,30} )?(?:version|release) |(?:.{0,30} )?v|(?:\\S+ )?\\[?(?=\\S+ +[-(\u2013 ]*\\d{4}-\\d\\d-\\d\\d))"
-                    + "(?<version>(?:\\d+:)?\\d+\\.\\d[\\w.+~-]*)]?(?: +[-(\\[\u2013].*|, .*)?");
+            "(?i)(?:(?:.{0,30} )?(?:version|release) |(?:.{0,30} )?v|(?:\\S+ )?\\[?(?=\\S+ +[-/(\u2013 ]*\\d{4}-\\d\\d-\\d\\d))"
+                    + "(?<version>(?:\\d+:)?\\d+\\.\\d[\\w.+~-]*)]?(?: +[-/(\\[\u2013].*|, .*)?");
 
     private ReleaseNotes() {}
 

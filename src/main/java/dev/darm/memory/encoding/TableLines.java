@@ -100,6 +100,17 @@ final class TableLines {
         return lines;
     }
 
+    /** A {@code row} as an item of a list, where there is no line for the {@code heads}; these are none for a table without. */
+    static String asItem(List<String> heads, List<String> row) {
+        List<String> said = new ArrayList<>();
+        for (int at = 0; at < row.size(); at++)
+            if (!row.get(at).isEmpty())
+                said.add((at < heads.size() && !heads.get(at).isEmpty() ? heads.get(at) + ": " : "") + row.get(at));
+        return said.isEmpty()
+                ? ""
+                : "- " + InnerPoints.joined(String.join(heads.isEmpty() && said.size() == 2 ? ": " : "; ", said));
+    }
+
     /** Whether a first row that nothing marks names the columns: it has no amount or address. */
     static boolean namesColumns(List<String> cells) {
         return cells.stream()

@@ -38,7 +38,7 @@ class OdditiesTest {
     @Test
     void charactersThatDoNotShowAreNamedWhereTheyAreNotTakenOut() {
         assertThat(of("a.md", "The lid is \u202Ered."))
-                .hasValueSatisfying(words -> assertThat(words).contains("do not show"));
+                .hasValueSatisfying(words -> assertThat(words).contains("do not show (U+202E)"));
         assertThat(of("a.md", "The lid is \u200Bred.")).isEmpty();
     }
 }

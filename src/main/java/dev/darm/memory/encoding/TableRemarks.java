@@ -1,0 +1,40 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Remarks within a table: rows that hold nothing but a sentence, mostly across all columns. {@link ClaimExtractor} takes a row from two cells on. */
+final class TableRemarks {
+
+    private TableRemarks() {}
+
+    /** {@code passage}, and one for each remark in it. */
+    static List<Passage> beside(Passage passage) {
+        if (!passage.text().contains("|\n") || passage.text().contains("```")) return List.of(passage);
+        String[] lines = passage.text().split("\n", -1);
+        if (lines.length < 3 || !BlockMarks.tableRule(lines[1])) return List.of(passage);
+        List<String> heads = PassageBlocks.cells(lines[0]);
+        List<Passage> all = new ArrayList<>();
+        for (int at = 2; at < lines.length; at++) {
+            List<String> cells = PassageBlocks.cells(lines[at]);
+            if (cells.isEmpty()) continue;
+            String words = cells.getFirst();
+            boolean across = cells.stream().allMatch(words::equals);
+            if (!across && !cells.stream().skip(1).allMatch(String::isEmpty)
+                    || !Assertion.closed(words)
+                    || !Character.isUpperCase(words.charAt(0))
+                    || !Assertion.states(words)) continue;
+            if (across) lines[at] = TableLines.row(List.of(words));
+            // below "Myth" or "Task" it is no fact by itself
+            String said = across || heads.isEmpty() || heads.getFirst().isEmpty()
+                    ? words
+                    : heads.getFirst() + ": " + InnerPoints.joined(words);
+            all.add(new Passage(
+                    passage.uri(), passage.firstLine() + at, passage.heading(), said + "\u2028", Optional.empty()));
+        }
+        all.addFirst(all.isEmpty() ? passage : passage.withText(String.join("\n", lines)));
+        return all;
+    }
+}
