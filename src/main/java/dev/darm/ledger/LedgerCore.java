@@ -275,7 +275,7 @@ public final class LedgerCore {
         answered.clear();
         serving.tick().forEach(this::sendBlocks);
         following.tick();
-        rejoining.tick(tip().height(), connected);
+        rejoining.tick(tip().height(), validators(), connected);
         following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
         // what found the mempool full, or was dropped from it, is brought again
         accused.values().forEach(evidence -> mempool.add(evidence.payload()));
@@ -344,6 +344,7 @@ public final class LedgerCore {
                         consensus,
                         rotation,
                         values,
+                        rejoining.lasts(tip().height(), validators(), connected),
                         watch.lack())
                 .status(voteSyncs, blockSyncs);
     }
@@ -355,8 +356,10 @@ public final class LedgerCore {
         consensus.ifPresent(core -> {
             if (core.awaitsValue()) offer(core.height(), core.round(), now);
             if (rejoins || tip().height() + 1 < forgottenBelow) return;
-            while (core.height() <= tip().height() && (!mempool.isEmpty() || core.knowsOf(tip().height() + 1)))
+            while (core.height() <= tip().height() && (!mempool.isEmpty() || core.knowsOf(tip().height() + 1))) {
+                rejoining.end();
                 decideOn(new ConsensusInput.Begin<>(tip().height() + 1), now);
+            }
         });
         List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> taken = effects;
         effects = new Effects<>();

@@ -5,26 +5,30 @@ import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.ledger.consensus.ConsensusRecord;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
  * The silence of a validator that is rejoining after a start. Its disk may be empty or an old copy, which it cannot know; so it signs nothing until it has
  * the blocks that the nodes in reach had when it came. Else it might vote anew on a decided height, and a quorum of such nodes would fork the chain.
  *
- * <p>Who claims a height and gives no blocks delays it by {@link #PATIENCE_TICKS}, once a start.
+ * <p>Who claims a height and gives no blocks keeps it silent only while the chain moves without it, and {@link #PATIENCE_TICKS} longer.
  */
 final class Rejoining {
 
-    /** So many ticks without a block it waits at most, counted while another node is in reach. Chosen. */
+    /** So many ticks without a block it waits at most, counted while a quorum is in reach. Chosen. */
     static final int PATIENCE_TICKS = 10;
-
-    private static final long UNKNOWN = Long.MAX_VALUE;
 
     private final String node;
     private final CatchUp catchUp;
-    private long goal = UNKNOWN;
+    private final Set<String> heard = new HashSet<>();
+
+    /** The highest of the heights that the peers told first: it need not run after a chain that grows. */
+    private long goal;
+
     private long heightAtTick = -1;
     private int waited;
     private boolean over;
@@ -35,24 +39,34 @@ final class Rejoining {
         this.catchUp = catchUp;
     }
 
-    /** Whether the node, whose chain reaches {@code height}, is still to be silent. Once it is not, that stays so. */
+    /** Whether the node, whose chain reaches {@code height}, is to be silent now. */
     boolean lasts(long height, ValidatorSet validators, SortedSet<String> connected) {
         if (over) return false;
-        long power = validators.members().stream()
-                .filter(member -> member.name().equals(node) || connected.contains(member.name()))
-                .mapToLong(ValidatorSet.Member::power)
-                .sum();
-        if (goal == UNKNOWN
-                && power >= validators.quorumPower()
-                && connected.stream().allMatch(peer -> catchUp.height(peer) >= 0)) goal = catchUp.highest();
-        over = height >= goal;
-        return !over;
+        for (String peer : connected)
+            if (catchUp.height(peer) >= 0 && heard.add(peer)) goal = Math.max(goal, catchUp.height(peer));
+        return !hasQuorum(validators, connected)
+                || !heard.containsAll(connected)
+                || height < Math.min(goal, catchUp.highest());
     }
 
-    void tick(long height, SortedSet<String> connected) {
-        if (height > heightAtTick || connected.isEmpty()) waited = 0;
+    /** The node begins a height. */
+    void end() {
+        over = true;
+    }
+
+    void tick(long height, ValidatorSet validators, SortedSet<String> connected) {
+        boolean moved = height > heightAtTick && heard.containsAll(connected);
         heightAtTick = height;
-        over |= ++waited > PATIENCE_TICKS;
+        waited = !moved && lasts(height, validators, connected) && hasQuorum(validators, connected) ? waited + 1 : 0;
+        over |= waited >= PATIENCE_TICKS;
+    }
+
+    private boolean hasQuorum(ValidatorSet validators, SortedSet<String> connected) {
+        return validators.members().stream()
+                        .filter(member -> member.name().equals(node) || connected.contains(member.name()))
+                        .mapToLong(ValidatorSet.Member::power)
+                        .sum()
+                >= validators.quorumPower();
     }
 
     /** The warning, once, if {@code fetched} bears the signature of {@code own} key though the {@code recalled} log of votes has nothing of its height. */

@@ -49,9 +49,8 @@ public sealed interface Said {
         @Override
         public String words() {
             return "this validator has signed block " + height
-                    + " and has no record of it: its data were lost, or put back from a copy. It fetches the"
-                    + " others' blocks before it votes. If the chain stood still in mid-vote meanwhile, give it another key (docs/operations.md,"
-                    + " \"Damage, copies and restoring\")";
+                    + " and has no record of it: its data were lost, or put back from a copy. It catches up before"
+                    + " it votes, but may contradict itself on a block that was open: give it another key (docs/operations.md, \"Damage, copies and restoring\")";
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * The standing of a ledger, with words for why the chain moves or does not.
  *
  * @param strangers the peers that follow a chain with another genesis, and how that was seen
+ * @param rejoins whether it {@linkplain Rejoining signs nothing} yet
  * @param lack why this build cannot take part in the next block
  */
 record Standing(
@@ -35,6 +36,7 @@ record Standing(
         Optional<ConsensusCore<Block>> consensus,
         Proposers proposers,
         BlockValues values,
+        boolean rejoins,
         Optional<String> lack) {
 
     LedgerStatus status(long voteSyncs, long blockSyncs) {
@@ -101,6 +103,7 @@ record Standing(
             return idle
                     ? "follows the chain: this node is no validator; nothing to commit"
                     : "follows the chain: this node is no validator; " + mempool.size() + " payloads wait";
+        if (rejoins && !mempool.isEmpty()) return "has started, and votes once it is as far as the nodes in reach";
         if (!inProgress()) return "idle: nothing to commit";
         return progress(consensus.get())
                 + values.lastRefusal()

@@ -47,7 +47,7 @@ public enum Meter {
             GAUGE,
             "documents",
             LIBRARY,
-            "Documents that this node has heard of since its start, and that no node in reach keeps any more."),
+            "Documents that this node has heard of since its start, and that no node in reach keeps since one came back without its data."),
 
     STM_CLAIMS(
             "stm claims",

@@ -42,6 +42,27 @@ class RejoiningTest {
     }
 
     @Test
+    void theyAlsoWaitForOneThatComesAfterTheyHaveMet() {
+        LedgerNet net = withBlocks(1);
+        NAMES.forEach(net::kill);
+        for (String name : NAMES.subList(0, 3)) {
+            net.wipe(name);
+            start(net, name);
+            net.run(Duration.ofSeconds(2 * Rejoining.PATIENCE_TICKS));
+        }
+
+        start(net, "delta").mute = true;
+        net.node("alpha").submit(payload("afterwards"));
+        net.run(Duration.ofSeconds(3));
+        net.node("delta").mute = false;
+        net.run(Duration.ofSeconds(10));
+
+        assertThat(net.node("alpha").core.tip())
+                .isEqualTo(net.node("delta").core.tip());
+        assertThat(net.node("alpha").core.tip().height()).isEqualTo(BLOCKS + 1);
+    }
+
+    @Test
     void aNodeThatKeptItsDiskIsNotWarned() {
         LedgerNet net = withBlocks(1);
         net.kill("alpha");

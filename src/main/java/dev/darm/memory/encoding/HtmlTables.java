@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -47,44 +48,75 @@ final class HtmlTables {
     /** The lines of a table, as many as before. */
     private static List<String> table(List<String> lines) {
         String html = String.join(" ", lines);
+        List<List<String>> rows = rows(html);
+        if (rows.size() < 2) return lines;
+        boolean headed = rows.size() + 1 == lines.size() || isHeaded(html, rows);
+        List<String> written = TableLines.of(rows, headed);
+        if (written.size() <= lines.size()) return TableLines.filling(written, lines.size());
+        return TableLines.filling(List.of(inOneLine(html)), lines.size());
+    }
+
+    /** Tables that have more rows than lines, as lists with breaks that are no lines of the file, between the words around them. */
+    private static String inOneLine(String html) {
+        String lower = lower(html);
+        List<String> parts = new ArrayList<>();
+        int at = 0;
+        for (int begin = lower.indexOf(BEGIN); begin >= 0; begin = lower.indexOf(BEGIN, at)) {
+            int end = lower.indexOf(END, begin);
+            if (end < 0) break;
+            parts.add(html.substring(at, begin));
+            parts.addAll(items(html.substring(begin, end)));
+            at = end;
+        }
+        parts.add(html.substring(at));
+        parts.removeIf(part -> MarkdownInline.plain(part).isBlank());
+        return String.join("\u2028\u2028", parts);
+    }
+
+    /** The rows of a table, each behind its caption. Two columns are names and values, unless the first row is marked as the head. */
+    private static List<String> items(String table) {
+        List<List<String>> rows = rows(table).stream()
+                .map(row ->
+                        row.stream().map(cell -> TableLines.plain(cell).strip()).toList())
+                .toList();
+        if (rows.isEmpty()) return List.of();
+        boolean headed = isHeaded(table, rows) && (rows.getFirst().size() > 2 || next(lower(table), "<th", 0) >= 0);
+        String caption = elements(table, "caption").stream()
+                .map(one ->
+                        Texts.withoutClosing(MarkdownInline.plain(one.inside()).strip(), ".: ") + ": ")
+                .filter(words -> words.length() <= Place.LONGEST_PART)
+                .findFirst()
+                .orElse("");
+        return rows.stream()
+                .skip(headed ? 1 : 0)
+                .map(row -> TableLines.asItem(headed ? rows.getFirst() : List.of(), row)
+                        .replaceFirst("^- ", "- " + Matcher.quoteReplacement(caption)))
+                .toList();
+    }
+
+    private static List<List<String>> rows(String table) {
         List<List<String>> rows = new ArrayList<>();
         TableGrid grid = new TableGrid();
-        List<Element> given = elements(html, "tr");
-        for (Element row : given) {
+        for (Element row : elements(table, "tr")) {
             // heads and other cells in their order
             for (Element cell : elements(row.inside().replaceAll("(?i)<(/?)th(?=[\\s>])", "<$1td"), "td"))
                 TableLines.add(grid, cell.inside(), cell.tag());
             List<String> cells = grid.endRowOrName();
             if (!cells.stream().allMatch(String::isBlank)) rows.add(cells);
         }
-        if (rows.size() < 2) return lines;
-        String first = lower(given.getFirst().inside());
-        boolean atTheSide = HEAD_AT_THE_SIDE.matcher(first).lookingAt()
-                && !rows.getFirst().getFirst().isBlank();
-        boolean headed = rows.size() + 1 == lines.size()
-                || !atTheSide
-                        && (next(lower(html), "<th", 0) >= 0
-                                || TableLines.namesColumns(rows.getFirst().stream()
-                                        .map(MarkdownInline::plain)
-                                        .toList()));
-        List<String> written = TableLines.of(rows, headed);
-        return TableLines.filling(
-                written.size() > lines.size() ? List.of(inOneLine(html, rows, headed)) : written, lines.size());
+        return rows;
     }
 
-    /** A table that has more rows than lines, as a list with breaks that are no lines of the file, between the words around it. */
-    private static String inOneLine(String html, List<List<String>> rows, boolean headed) {
-        List<List<String>> cells = rows.stream()
-                .map(row ->
-                        row.stream().map(cell -> TableLines.plain(cell).strip()).toList())
-                .toList();
-        List<String> heads = headed ? cells.getFirst() : List.of();
-        List<String> parts =
-                new ArrayList<>(List.of(html.substring(0, lower(html).indexOf(BEGIN))));
-        for (List<String> row : cells.subList(headed ? 1 : 0, cells.size())) parts.add(TableLines.asItem(heads, row));
-        parts.add(html.substring(lower(html).lastIndexOf(END)));
-        parts.removeIf(part -> MarkdownInline.plain(part).isBlank());
-        return String.join("\u2028\u2028", parts);
+    /** Whether the first of the {@code rows} of {@code table} names the columns. */
+    private static boolean isHeaded(String table, List<List<String>> rows) {
+        String first = lower(elements(table, "tr").getFirst().inside());
+        boolean atTheSide = HEAD_AT_THE_SIDE.matcher(first).lookingAt()
+                && !rows.getFirst().getFirst().isBlank();
+        return !atTheSide
+                && (next(lower(table), "<th", 0) >= 0
+                        || TableLines.namesColumns(rows.getFirst().stream()
+                                .map(MarkdownInline::plain)
+                                .toList()));
     }
 
     /** @param tag the one that opens it */

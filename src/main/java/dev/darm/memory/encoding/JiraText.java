@@ -23,6 +23,9 @@ final class JiraText {
     private static final Pattern MACRO = Pattern.compile(
             "\\{(?:color|panel|quote|note|info|tip|warning|toc|anchor|section|column|expand|excerpt|children)(?::[^}]{0,300})?}|\\{\\{>?toc}}"
                     + "|![^\\s!|]{1,300}\\.(?i:png|jpe?g|gif|svg)(?:\\|[^!]{0,200})?!|^(?:bq|p)\\. ");
+    private static final Pattern BOX = Pattern.compile("\\{(panel|note|info|tip|warning|expand)(:[^}]{0,300})?}");
+    private static final Pattern TITLE = Pattern.compile(
+            "\\{(?:panel|note|info|tip|warning|expand):(?:[^}]{0,300}\\|)?title=([^|}]{1,200}+)[^}]{0,300}}");
     private static final Pattern NAMED_LINK = Pattern.compile("(?<!\\[)\\[([^\\[\\]|]{1,300})\\|[^\\[\\]]{1,1000}]");
     private static final Pattern TEXTILE_LINK = Pattern.compile("\"([^\"]{1,300})\":https?://\\S*[\\w/]");
     private static final Pattern MONOSPACED =
@@ -34,6 +37,8 @@ final class JiraText {
 
     private final List<String> lines;
     private final List<String> plain = new ArrayList<>();
+
+    private boolean boxed;
 
     private JiraText(List<String> lines) {
         this.lines = lines;
@@ -59,7 +64,9 @@ final class JiraText {
         Matcher heading = HEADING.matcher(text);
         Matcher item = ITEM.matcher(text);
         Matcher code = CODE.matcher(text);
+        Matcher box = BOX.matcher(text);
         if (text.length() > LONGEST_LINE) plain.add(text);
+        else if (box.matches()) plain.add(box(box));
         else if (heading.matches())
             plain.add("#".repeat(Integer.parseInt(heading.group(1))) + " " + inline(heading.group(2)));
         else if (code.matches()) code(at, code);
@@ -68,7 +75,15 @@ final class JiraText {
             plain.add("   ".repeat(item.group(1).length() - 1)
                     + (item.group(1).endsWith("#") ? "1. " : "- ")
                     + inline(item.group(2)));
-        else plain.add(inline(text));
+        else plain.add(BlockMarks.indent(lines.get(at)) >= MarkdownPassages.INSET ? lines.get(at) : inline(text));
+    }
+
+    /** The same mark begins and ends a box; its title may say that all within does not hold. */
+    private String box(Matcher mark) {
+        boxed = !boxed || mark.group(2) != null;
+        if (!boxed) return ":::";
+        Matcher title = TITLE.matcher(mark.group());
+        return ":::" + mark.group(1) + (title.find() ? " " + inline(title.group(1)) : "");
     }
 
     /** Code may begin and end in the lines of its marks, which in a fence it cannot: short code is then written line by line, and of longer code these lines join the next. */
@@ -78,7 +93,8 @@ final class JiraText {
         while (!code.getLast().contains(closing)
                 && at + code.size() < lines.size()
                 && !HEADING.matcher(lines.get(at + code.size())).lookingAt()) code.add(lines.get(at + code.size()));
-        code.replaceAll(line -> line.replace(closing, "").replace("</code>", "").replace("`", ""));
+        code.replaceAll(line -> line.replace(closing, "").replace("</code>", "").replace("```", ""));
+        code.replaceAll(SecretsInCode.lineByLine());
         if (code.size() > 2
                 && (code.size() > ClaimExtractor.CODE_LINES
                         || code.getFirst().isBlank() && code.getLast().isBlank())) {
@@ -88,7 +104,7 @@ final class JiraText {
             code.set(last, (code.get(last) + " " + code.getLast().strip()).stripTrailing());
             code.set(0, "```" + language);
             code.set(last + 1, "```");
-        } else code.replaceAll(line -> line.isBlank() ? "" : "`" + line.strip() + "`");
+        } else code.replaceAll(line -> line.isBlank() ? "" : "`" + line.strip().replace('`', '\'') + "`");
         plain.addAll(code);
     }
 
@@ -100,8 +116,7 @@ final class JiraText {
     private void table(int at) {
         List<List<String>> rows = new ArrayList<>();
         for (int row = at; row < lines.size() && isRow(lines.get(row).strip()); row++)
-            rows.add(PassageBlocks.cells(
-                    inline(lines.get(row)).replace("||", "|").replace("|_.", "|")));
+            rows.add(cells(inline(lines.get(row))));
         String first = lines.get(at).strip();
         boolean headed = (first.startsWith("||") || first.startsWith("|_."))
                 && rows.size() > 1
@@ -117,10 +132,21 @@ final class JiraText {
         for (List<String> row : rows.subList(headed ? 1 : 0, rows.size())) plain.add(TableLines.asItem(heads, row));
     }
 
+    /** Two bars stand around a head, and in other rows around an empty cell. */
+    private static List<String> cells(String row) {
+        return PassageBlocks.cells((row.startsWith("||") ? row.replace("||", "|") : row).replace("|_.", "|"));
+    }
+
     private static String inline(String written) {
-        String text = MACRO.matcher(written).replaceAll("").replaceAll("\\{([*_])}", "$1");
+        String text = MACRO.matcher(TITLE.matcher(written).replaceAll("$1: "))
+                .replaceAll("")
+                .replaceAll("\\{([*_])}", "$1");
         text = NAMED_LINK.matcher(TEXTILE_LINK.matcher(text).replaceAll("$1")).replaceAll("$1");
         text = MONOSPACED.matcher(text).replaceAll("`$1$2`");
-        return STRUCK.matcher(text).replaceAll("~~$1~~").replace("\\\\", " ").strip();
+        return STRUCK.matcher(text)
+                .replaceAll("~~$1~~")
+                .replaceAll("\\\\{2}(?=\\s|$)", " ")
+                .replaceAll("(?<![\\w`])\\\\{2}(?=\\w)", "$0$0")
+                .strip();
     }
 }

@@ -28,6 +28,8 @@ final class LeadIns {
             "(?i)(?<!\\bthe )\\bfollowing (?:the|an?|this|that|his|her|its|my|our|your|their|each|any|every|them|it|up)\\b"
                     + "|\\bthe following (?:\\p{L}*day|week|weekend|month|year|morning|evening|night)\\b(?= *+[.,!]| (?:at|in|by|if|and|or|the|we)\\b)");
 
+    private static final Pattern POINTS_DOWN = Pattern.compile("(?i)\\b(?:these|below)\\b");
+
     private static final Pattern ON_AN_OPTION = Pattern.compile("-\\S[^:]{0,120}:\\s++\\p{L}");
 
     private static final Pattern PERSON =
@@ -65,7 +67,8 @@ final class LeadIns {
     /** Whether {@code paragraph} ends with a sentence that a list completes, and does not only have the word for that. */
     static boolean announces(String paragraph) {
         return Place.announces(paragraph)
-                && Place.announces(COMES_AFTER.matcher(paragraph).replaceAll("then"));
+                && (POINTS_DOWN.matcher(paragraph).find()
+                        || Place.announces(COMES_AFTER.matcher(paragraph).replaceAll("then")));
     }
 
     /** The words of a paragraph that only names what the next ones hold, as "Secretary:" does; empty for any other. */

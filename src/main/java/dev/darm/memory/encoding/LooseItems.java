@@ -77,6 +77,8 @@ final class LooseItems {
     private static void command(List<String> lines, int step) {
         int fence = BlockMarks.behindBlank(lines, step + 1);
         if (fence + 2 >= lines.size() || !lines.get(fence).strip().startsWith("```")) return;
+        // "Do not use the old script." may stand before the new one
+        if (Texts.words(lines.get(step)).stream().anyMatch(Statements::negates)) return;
         String first = lines.get(fence + 1).strip();
         if (ClaimExtractor.isForAShell(lines.get(fence).strip().substring(3).strip(), first)
                 && lines.get(fence + 2).strip().equals("```")

@@ -59,6 +59,8 @@ final class ManualMarks {
 
     private static String first(Matcher found) {
         String title = found.group(1) != null ? found.group(1) : found.group(2);
+        Matcher named = TITLE.matcher(found.group());
+        if (title == null && named.find()) return named.group(1);
         if (title == null) return NoteMarks.warning(found.group().replaceAll("\\{.*|\\P{L}", ""));
         return title.startsWith("{") ? "" : title.strip();
     }

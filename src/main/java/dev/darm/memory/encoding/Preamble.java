@@ -25,7 +25,8 @@ final class Preamble {
         for (int at = 1; at < end; at++) {
             String line = block.get(at - 1);
             if (FIELD.matcher(line).matches()) field = at;
-            else if (!line.isEmpty()) lines.set(field, lines.get(field) + ", " + line);
+            else if (!line.isEmpty())
+                lines.set(field, lines.get(field) + (lines.get(field).startsWith("Author") ? ", " : " ") + line);
             lines.set(at, field == at ? line : "");
         }
         lines.set(0, "---");

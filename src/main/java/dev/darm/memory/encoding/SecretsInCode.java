@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,6 +60,11 @@ final class SecretsInCode {
         return rest.indexOf('\n') < 0
                 ? rest
                 : rest.lines().map(new SecretsInCode()::next).collect(Collectors.joining("\n"));
+    }
+
+    /** Gives the lines of one block of code without them, to be called in their order. */
+    static UnaryOperator<String> lineByLine() {
+        return new SecretsInCode()::next;
     }
 
     /** Changes those of {@code lines} that stand between fences. */

@@ -22,19 +22,20 @@ final class TableRemarks {
             if (cells.isEmpty()) continue;
             String words = cells.getFirst();
             boolean across = cells.stream().allMatch(words::equals);
-            if (!across && !cells.stream().skip(1).allMatch(String::isEmpty)
-                    || !Assertion.closed(words)
-                    || !Character.isUpperCase(words.charAt(0))
-                    || !Assertion.states(words)) continue;
-            if (across) lines[at] = TableLines.row(List.of(words));
             // below "Myth" or "Task" it is no fact by itself
-            String said = across || heads.isEmpty() || heads.getFirst().isEmpty()
-                    ? words
-                    : heads.getFirst() + ": " + InnerPoints.joined(words);
+            String head = heads.isEmpty() ? "" : heads.getFirst();
+            boolean alone = !head.isEmpty() && cells.stream().skip(1).allMatch(String::isEmpty);
+            if (!across && !alone || !isASentence(words)) continue;
+            if (across) lines[at] = TableLines.row(List.of(words));
+            String said = across ? words : head + ": " + InnerPoints.joined(words);
             all.add(new Passage(
                     passage.uri(), passage.firstLine() + at, passage.heading(), said + "\u2028", Optional.empty()));
         }
         all.addFirst(all.isEmpty() ? passage : passage.withText(String.join("\n", lines)));
         return all;
+    }
+
+    private static boolean isASentence(String words) {
+        return Assertion.closed(words) && Character.isUpperCase(words.charAt(0)) && Assertion.states(words);
     }
 }

@@ -52,16 +52,17 @@ public final class Topic {
     private static final Pattern AND_A_THING = Pattern.compile(
             "(?i:and|(?:and )?(?:what|how) about) (?:for )?((?:the|an?|my|our)(?: [\\p{L}-]++){1,3}|\\p{Ll}++ \\p{Ll}++) ?\\??");
 
-    /** A question that asks one thing of a thing, which another can take the place of. */
+    /** A question that asks one thing of a thing, which another can take the place of; not "When is the pool closed?", whose last word would go too. */
     private static final Pattern ON_A_THING = Pattern.compile(
-            "(?i)((?:when|where|what time|how much|how long|how big|how old)(?:['\u2019]s| is| are| was| were) |how much (?:does|do) (?=.* cost\\W*$))"
-                    + "(?:[\\p{L}'\u2019-]++ ){0,3}?[\\p{L}-]++(| cost) ?\\??");
+            "(?i)((?:when|where|what time|how much)(?:['\u2019]s| is| are) |how much (?:does|do) (?=.* cost\\W*$))"
+                    + "(?:[\\p{L}-]++ ){0,3}?(?!(?:\\p{L}+ed|open|shut|due|paid|held|kept|sold|free|back|over)\\W*$)[\\p{L}-]++(| cost) ?\\??");
 
     private static final Pattern NO_NAME = Pattern.compile(
             "(?i).+(?:ed|ing|[ia]ble|ful|ous|ive|al|ant|ent)|(?:any|some|every|no)(?:one|body)|people|new|wrong|right|next|due|left|best");
 
     private static final Pattern NO_THING = Pattern.compile(
-            "(?i)next|last|previous|other|first|second|one|time|date|price|cost|address|location|place|\\p{L}*day|week|weekend|month|year");
+            "(?i)next|last|previous|other|first|second|one|time|date|price|cost|address|location|place|\\p{L}*day|week|weekend|month|year"
+                    + "|tomorrow|morning|afternoon|evening|night|venue|number|hours|including|excluding");
 
     private static final Pattern EMPTY_IT = Pattern.compile("(?i)it (?:takes?|costs?) to (?!.*\\b(?:it|there)\\b)");
 

@@ -60,13 +60,6 @@ final class KeptVersions {
         return were;
     }
 
-    /** Whether {@code node} is known to keep all of {@code contents}. */
-    boolean areAt(String node, List<Hash> contents) {
-        return contents.stream()
-                .map(versions::get)
-                .allMatch(version -> version == null || version.copies().contains(node));
-    }
-
     /** Of a passage, or of a whole {@code document}. */
     Optional<Place> place(Hash hash, boolean document) {
         if (!document) return Optional.ofNullable(passages.get(hash));

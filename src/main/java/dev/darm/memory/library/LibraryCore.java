@@ -455,7 +455,6 @@ public final class LibraryCore {
         for (String node : arrived) sendCatalogue(node, out);
         for (Request request : requests.values()) request.next().addAll(arrived);
         missing.lookWhenCalm(now);
-        lost.waitForCalm(now);
         assign(now);
         onReview(now, out);
     }
@@ -464,6 +463,7 @@ public final class LibraryCore {
     private void onCatalogue(
             Catalogue catalogue, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         if (catalogue.beginsAnew()) {
+            missing.heard(catalogue.from());
             if (lost.forget(catalogue.from(), now)) missing.lookWhenCalm(now);
             if (lost.isDue()) out.send(self, new Review());
         }
@@ -478,8 +478,7 @@ public final class LibraryCore {
                         new Document(entry.uri(), entry.at(), List.of()), List.of(self), entry.at()));
                 out.send(self, new Review());
             } else current.note(entry);
-            versions.isAt(catalogue.from(), entry.content());
-            if (versions.get(entry.content()) == null) current.isAt(catalogue.from(), entry);
+            lost.isAt(catalogue.from(), entry);
         }
     }
 

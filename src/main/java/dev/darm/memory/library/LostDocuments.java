@@ -2,13 +2,15 @@ package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.library.LibraryMessage.Catalogue;
+import dev.darm.memory.library.LibraryMessage.Entry;
 import dev.darm.memory.library.LibraryMessage.Lost;
 import dev.darm.world.Deadline;
 import dev.darm.world.Effects;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -23,8 +25,8 @@ final class LostDocuments {
     private final KeptVersions versions;
     private final CurrentVersions current;
 
-    /** The versions of this node that others kept too before they came back. */
-    private final Map<String, List<Hash>> keptBefore = new TreeMap<>();
+    /** The versions of this node that others kept too before they came back, and have not spoken for since. */
+    private final Map<String, Set<Hash>> keptBefore = new TreeMap<>();
 
     private boolean doubts;
     private Deadline told = Deadline.NEVER;
@@ -42,15 +44,17 @@ final class LostDocuments {
         doubts |= current.forgetKeeper(node);
         List<Hash> shared = versions.forgetCopiesAt(node);
         if (!shared.isEmpty())
-            keptBefore.computeIfAbsent(node, _ -> new ArrayList<>()).addAll(shared);
-        waitForCalm(now);
+            keptBefore.computeIfAbsent(node, _ -> new HashSet<>()).addAll(shared);
+        told = Deadline.after(now, LibraryCore.CALM);
+        heard = Deadline.after(now, LibraryCore.CALM.multipliedBy(2));
         return !shared.isEmpty();
     }
 
-    /** Nodes came or went, and need time to tell what they keep. */
-    void waitForCalm(Instant now) {
-        told = Deadline.after(now, LibraryCore.CALM);
-        heard = Deadline.after(now, LibraryCore.CALM.multipliedBy(2));
+    /** The catalogue of {@code node} has {@code entry}. */
+    void isAt(String node, Entry entry) {
+        versions.isAt(node, entry.content());
+        if (versions.get(entry.content()) == null) current.isAt(node, entry);
+        keptBefore.computeIfPresent(node, (_, left) -> left.remove(entry.content()) && left.isEmpty() ? null : left);
     }
 
     /** Whether {@link #look} has something left to do. */
@@ -58,12 +62,10 @@ final class LostDocuments {
         return doubts || !keptBefore.isEmpty();
     }
 
-    /** To be called before missing copies are made, which would hide that they were lost. */
     void look(Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         if (!keptBefore.isEmpty() && told.isOver(now)) {
-            if (keptBefore.entrySet().stream().anyMatch(one -> !versions.areAt(one.getKey(), one.getValue())))
-                Catalogue.inParts(self, versions.entries(), LibraryCore.CATALOGUE_MAX)
-                        .forEach(out::sendOthers);
+            Catalogue.inParts(self, versions.entries(), LibraryCore.CATALOGUE_MAX)
+                    .forEach(out::sendOthers);
             keptBefore.clear();
         }
         if (!doubts || !heard.isOver(now)) return;

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -41,6 +43,9 @@ final class MissingCopies {
 
     /** From then on the catalogues of nodes that came have had their time. */
     private Deadline countFrom = Deadline.PASSED;
+
+    /** The nodes that have told what they keep; one that is away and has not is taken to keep what it was to. */
+    private final Set<String> heard = new HashSet<>();
 
     private int single;
 
@@ -101,6 +106,11 @@ final class MissingCopies {
         return attempts == 0 && isCalm(now);
     }
 
+    /** {@code node} tells all that it keeps. */
+    void heard(String node) {
+        heard.add(node);
+    }
+
     /** How many of the versions that matter lay on this node only, at the last {@link #count}. */
     int single() {
         return single;
@@ -114,7 +124,8 @@ final class MissingCopies {
             versions.all().forEach((content, version) -> {
                 if (version.copies().size() == 1
                         && version.custodians().stream()
-                                .noneMatch(node -> !node.equals(self) && keeps(node, version, inReach))
+                                .noneMatch(node ->
+                                        !node.equals(self) && !heard.contains(node) && keeps(node, version, inReach))
                         && matter.test(content, version)) single++;
             });
     }

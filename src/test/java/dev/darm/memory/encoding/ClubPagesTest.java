@@ -162,8 +162,51 @@ class ClubPagesTest {
             When is the regatta?           | And the next one?       | And the next one?
             Where is the regatta?          | And the date?           | And the date?
             Who inspects the hoist?        | And the trolley?        | And the trolley?
+            When is the pool closed?       | And the sauna?          | And the sauna?
+            When is Anna's birthday?       | And my mother?          | And my mother?
             """)
     void aThingAloneIsAskedWhatTheThingBeforeWas(String before, String question, String meant) {
         assertThat(Topic.resolve(question, List.of(before))).startsWith(meant);
+    }
+
+    @Test
+    void whatDeniesOrWithdrawsStaysWithWhatItSpeaksOf() {
+        assertThat(read(
+                        "a.md",
+                        "Never do these, even when following the manual.\n\n- Open the valve\n- Remove the cover"))
+                .allMatch(claim -> claim.startsWith("Never"));
+        assertThat(read("a.md", "1. Do not use the old script.\n\n```sh\n./new.sh\n```"))
+                .contains("Do not use the old script.");
+        assertThat(read("a.md", ":::note{title=\"No longer valid\"}\nThe server is in Bonn.\n:::"))
+                .containsExactly("The server is in Bonn. @ No longer valid");
+        assertThat(read(
+                        "a.textile",
+                        "{panel:title=Rejected}\nThe team moves to Bonn.\n{panel}\nThe team stays in Kiel."))
+                .containsExactly("The team moves to Bonn. @ Rejected", "The team stays in Kiel.");
+    }
+
+    @Test
+    void tablesInOneLineKeepApartAndHaveTheirCaptions() {
+        assertThat(
+                        read(
+                                "a.md",
+                                "<table><caption>Former officers</caption><tr><td>Chair</td><td>Anna Berg</td></tr><tr><td>Clerk</td><td>Bert Koch</td></tr></table>"
+                                        + "Dogs are not allowed here.<table><tr><th>Room</th><th>Seats</th></tr><tr><td>Hall</td><td>40</td></tr></table>"))
+                .containsExactly(
+                        "Former officers: Chair: Anna Berg",
+                        "Former officers: Clerk: Bert Koch",
+                        "Dogs are not allowed here.",
+                        "Room: Hall; Seats: 40");
+    }
+
+    @Test
+    void wikiTextKeepsEmptyCellsAndPathsAndNoPassword() {
+        assertThat(read("a.textile", "\n||Server||Saved||Watched||\n|beta||yes|\n\nThe files lie on \\\\shelf\\club."))
+                .containsExactly("Server: beta; Watched: yes", "The files lie on \\\\shelf\\club.");
+        assertThat(
+                        read(
+                                "a.textile",
+                                "h2. Backup\n\nLog in so:\n{code}mysql -u root -pexample99 shop{code}\n\n    mysql -u root -pexample99 shop"))
+                .noneMatch(claim -> claim.contains("example99"));
     }
 }

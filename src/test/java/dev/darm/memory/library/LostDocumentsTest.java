@@ -32,6 +32,11 @@ class LostDocumentsTest {
         fleet.fireTimers("a");
         assertThat(fleet.node("a").core.single()).isEqualTo(1);
 
+        fleet.kill(replica);
+        pass(fleet);
+        assertThat(fleet.node("a").core.single()).as("while that one is away").isEqualTo(1);
+
+        fleet.join(replica);
         fleet.rest();
         assertThat(fleet.node("a").core.single()).isZero();
     }
@@ -60,9 +65,10 @@ class LostDocumentsTest {
         List<Document> documents = new ArrayList<>();
         for (int step = 0; step < 12; step++) {
             String name = NAMES.get(random.nextInt(NAMES.size()));
-            switch (random.nextInt(4)) {
+            switch (random.nextInt(5)) {
                 case 0 -> wipe(fleet, name);
                 case 1 -> pass(fleet);
+                case 2 -> documents.forEach(again -> fleet.feed(name, again));
                 default -> {
                     documents.add(document("doc-" + step, "text " + step));
                     fleet.feed(name, documents.getLast());
