@@ -411,8 +411,8 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- two JVMs, here and below: most tests are one thread -->
           <forkCount>2</forkCount>
-          <!-- those run in the execution below -->
-          <excludedGroups>simulated,${without}</excludedGroups>
+          <!-- those run in the executions below -->
+          <excludedGroups>simulated,computing,${without}</excludedGroups>
           <systemPropertyVariables>
             <!-- where the shared test data lies when it is present; tests that need it say so and skip when it is not -->
             <darm.thorough>${thorough}</darm.thorough>
@@ -421,6 +421,18 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
+          <execution>
+            <!-- searches and long random runs, which take half the time with the second compiler; in one JVM, which compiles their code once -->
+            <id>computing</id>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.pages} -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 ${jvm.opens}</argLine>
+              <forkCount>1</forkCount>
+              <excludedGroups combine.self="override">${without}</excludedGroups>
+              <groups>computing</groups>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            </configuration>
+          </execution>
           <execution>
             <!-- what runs in the simulator, in JVMs of their own with the agent -->
             <id>simulated</id>

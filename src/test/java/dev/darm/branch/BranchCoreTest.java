@@ -29,9 +29,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that write in branches, lose messages and power, and share a chain: nothing acknowledged is lost or left unanchored. */
+@Tag("computing")
+@net.jqwik.api.Tag("computing")
 class BranchCoreTest {
 
     private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");

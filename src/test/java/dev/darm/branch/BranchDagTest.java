@@ -29,8 +29,11 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("computing")
+@net.jqwik.api.Tag("computing")
 class BranchDagTest {
 
     private static final BranchDag.Limits FEW = new BranchDag.Limits(3, 4, 1 << 20, 3);

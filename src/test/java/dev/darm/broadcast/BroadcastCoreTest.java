@@ -20,8 +20,11 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("computing")
+@net.jqwik.api.Tag("computing")
 class BroadcastCoreTest {
 
     private static final int CHUNK = 1_024;

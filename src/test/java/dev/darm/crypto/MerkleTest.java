@@ -23,8 +23,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("computing")
+@net.jqwik.api.Tag("computing")
 class MerkleTest {
 
     /** The leaves of the reference tree of RFC 6962 implementations, and its roots for 1 to 8 leaves. */

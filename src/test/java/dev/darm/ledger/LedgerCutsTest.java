@@ -7,10 +7,12 @@ import dev.darm.ledger.LedgerRun.Cut;
 import dev.darm.ledger.LedgerRun.Node;
 import dev.darm.ledger.block.FourValidators;
 import dev.darm.ledger.block.Genesis;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power is cut at every append and sync of the log of votes and the chain, before and after it. */
+@Tag("computing")
 class LedgerCutsTest {
 
     private static final long MINUTE = 60_000;

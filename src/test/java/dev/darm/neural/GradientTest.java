@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The backward pass against central differences in double precision, for every weight of small models with every kind of layer. */
+@Tag("computing")
 class GradientTest {
 
     private static final double STEP = 1e-6;

@@ -9,9 +9,11 @@ import dev.darm.ledger.consensus.ConsensusDriver.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole runs of several validators, each from a seed that a failure prints. */
+@Tag("computing")
 class ConsensusRunsTest {
 
     private static final long HOUR = 3_600_000;

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.Thorough;
 import dev.darm.ledger.consensus.CrashRun.Scene;
 import dev.darm.ledger.consensus.CrashRun.Tally;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A crash at every record of a height, at every moment around it, by enumeration; see {@link CrashRun}. */
+@Tag("computing")
 class CrashPointsTest {
 
     private static final long[] DOWN_MS = {1, 300, 5_000};

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few seeds of what {@code scripts/bft-sweep} runs thousands of. */
+@Tag("computing")
 class FaultRunsTest {
 
     private static final int SEEDS = Thorough.or(3, 10);

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every state of four validators in one height, within bounds; {@code scripts/model-check} looks at a fourth round. */
 @Tag("long")
+@Tag("computing")
 class ModelCheckTest {
 
     private static final long MANY = 5_000_000;

@@ -10,12 +10,14 @@ import dev.darm.ledger.consensus.ConsensusDriver.Violation;
 import dev.darm.ledger.consensus.ConsensusDriver.Weather;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults that last: long outages, slow and cut links, clocks that run at other rates, disks that forget, stolen keys. */
+@Tag("computing")
 class OutageRunsTest {
 
     private static final long HOUR = 3_600_000;
