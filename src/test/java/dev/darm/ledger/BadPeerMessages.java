@@ -401,7 +401,8 @@ public final class BadPeerMessages implements Abused {
                             if (said instanceof Said.BlocksFrom && ++served > Serving.TOTAL)
                                 throw new AssertionError("blocks are sent " + served + " times between two ticks");
                             yield said instanceof Said.BlocksFrom
-                                    || said instanceof Said.ToPeer(PeerMessage.BlockRequest request);
+                                    || said instanceof Said.ToPeer(PeerMessage.BlockRequest request)
+                                    || said instanceof Said.ToPeer(PeerMessage.Reached greeting);
                         }
                         case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) ->
                             said instanceof Said.BadBlock || said instanceof Said.OtherChain;

@@ -136,6 +136,7 @@ class SuccessionTest {
         Block one = state.propose(proposer.publicKey(), net.now(), 1, List.of(payload("one")));
         Block two = state.propose(proposer.publicKey(), net.now(), 2, List.of(payload("two")));
         net.kill("beta");
+        net.run(Duration.ofMillis(100));
 
         for (String honest : List.of("alpha", "gamma", "delta")) {
             net.node(honest).hear("beta", Proposal.sign(0, -1, one, proposer));

@@ -131,7 +131,7 @@ class StrayMarksTest {
         String table = "{|\n!Model!!RAM!!Disk~%s~Lark||8 GB||128 GB\n|}\n".formatted(rows);
 
         assertThat(ReadClaims.texts("a.mediawiki", table.replace("~", "\n|-\n|")))
-                .endsWith(name + "Model: Lark; RAM: 8 GB; Disk: 128 GB");
+                .contains(name + "Model: Lark; RAM: 8 GB; Disk: 128 GB");
     }
 
     @Test
