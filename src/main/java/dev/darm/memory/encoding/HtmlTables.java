@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,7 +52,8 @@ final class HtmlTables {
         List<List<String>> rows = rows(html);
         if (rows.size() < 2) return lines;
         boolean headed = rows.size() + 1 == lines.size() || isHeaded(html, rows);
-        List<String> written = TableLines.of(rows, headed);
+        List<String> written = new ArrayList<>(TableLines.of(rows, headed));
+        if (written.size() + 2 <= lines.size()) caption(html).ifPresent(words -> written.addAll(0, List.of("", words)));
         if (written.size() <= lines.size()) return TableLines.filling(written, lines.size());
         return TableLines.filling(List.of(inOneLine(html)), lines.size());
     }
@@ -81,17 +83,21 @@ final class HtmlTables {
                 .toList();
         if (rows.isEmpty()) return List.of();
         boolean headed = isHeaded(table, rows) && (rows.getFirst().size() > 2 || next(lower(table), "<th", 0) >= 0);
-        String caption = elements(table, "caption").stream()
-                .map(one ->
-                        Texts.withoutClosing(MarkdownInline.plain(one.inside()).strip(), ".: ") + ": ")
-                .filter(words -> words.length() <= Place.LONGEST_PART)
-                .findFirst()
-                .orElse("");
+        String caption = caption(table).map(words -> words + ": ").orElse("");
         return rows.stream()
                 .skip(headed ? 1 : 0)
                 .map(row -> TableLines.asItem(headed ? rows.getFirst() : List.of(), row)
                         .replaceFirst("^- ", "- " + Matcher.quoteReplacement(caption)))
                 .toList();
+    }
+
+    /** It may say that all below it no longer holds. */
+    private static Optional<String> caption(String table) {
+        return elements(table, "caption").stream()
+                .map(one -> Texts.withoutClosing(
+                        Texts.folded(MarkdownInline.plain(one.inside())).strip(), ".: "))
+                .filter(words -> !words.isEmpty() && words.length() <= Place.LONGEST_PART)
+                .findFirst();
     }
 
     private static List<List<String>> rows(String table) {

@@ -209,4 +209,14 @@ class ClubPagesTest {
                                 "h2. Backup\n\nLog in so:\n{code}mysql -u root -pexample99 shop{code}\n\n    mysql -u root -pexample99 shop"))
                 .noneMatch(claim -> claim.contains("example99"));
     }
+
+    @Test
+    void theCaptionOfATableHeadsItsRows() {
+        assertThat(read("a.md", """
+                        <table>
+                        <caption>Old prices</caption>
+                        <tr><th>Item</th><th>Price</th></tr>
+                        <tr><td>Boat</td><td>20 euros</td></tr>
+                        </table>""")).contains("Old prices: Item: Boat; Price: 20 euros @ Old prices");
+    }
 }
