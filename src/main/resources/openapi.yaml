@@ -480,7 +480,7 @@ paths:
       summary: Tell memory something as an agent
       description: >
         Takes a sentence or a few in the name of an agent, and says what became of them: whether memory knew them and what contradicts them.
-        The reply comes when they are durable on two nodes. The heads vote on them afterwards; until a document or other agents say so too,
+        The reply comes when they are durable on two nodes, or on this one while it reaches no other. The heads vote on them afterwards; until a document or other agents say so too,
         they are one agent's word. A token of an agent (`./darm agent`) speaks for that agent alone.
       security: [{token: []}]
       requestBody:

@@ -518,11 +518,7 @@ public final class LibraryCore {
             if (!absentUntil.isEmpty() || missing.isFirstLook(now)) assign(now);
             else studies.rested();
             lost.look(now, out);
-            missing.count(
-                    heads,
-                    inReach,
-                    (content, version) -> current.says(version.uri(), content) && !waiters.containsKey(content),
-                    now);
+            missing.count(heads, inReach, this::isAcknowledgedNewest, now, out);
             missing.make(heads, inReach, now, out);
         }
         // with a low battery slowly, but nothing stays unread for ever
@@ -536,6 +532,10 @@ public final class LibraryCore {
         }
         if (unstudied.isEmpty() && !missing.mayLack() && !lost.isDue()) out.cancel("review");
         else out.schedule("review", REVIEW, new Review());
+    }
+
+    private boolean isAcknowledgedNewest(Hash content, Version version) {
+        return current.says(version.uri(), content) && !waiters.containsKey(content);
     }
 
     /** Finds all that this node is the steward of. */

@@ -2,6 +2,7 @@ package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
 import dev.darm.codec.WireMessage;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** The messages of the library's core, in and out; the actor maps actor references to parties and tickets. */
@@ -177,15 +179,22 @@ public sealed interface LibraryMessage {
     /** These documents were heard of, and no node in reach keeps them any more. */
     record Lost(List<String> uris) implements LibraryMessage {
 
-        private static final int MOST_NAMED = 50;
+        private static final int MOST_NAMED = 500;
 
+        /** The words of agents have no names that would help. */
         String words() {
-            return "documents that no node in reach keeps, since one came back without its data (%d): %s%s. What was agreed on stays, the rest of them is lost."
-                            .formatted(
-                                    uris.size(),
-                                    String.join(", ", uris.subList(0, Math.min(uris.size(), MOST_NAMED))),
-                                    uris.size() > MOST_NAMED ? ", …" : "")
-                    + " Start any node that is away, or feed them again";
+            List<String> named = uris.stream()
+                    .filter(uri -> !uri.startsWith(AgentSource.SCHEME))
+                    .toList();
+            return "documents that no node in reach keeps, since one came back without its data: " + uris.size()
+                    + ", of which words of agents: "
+                    + (uris.size() - named.size())
+                    + ". Their agreed claims stay. Start any node that is away, or feed them again:"
+                    + named.stream()
+                            .limit(MOST_NAMED)
+                            .map(uri -> " " + uri + ";")
+                            .collect(Collectors.joining())
+                    + (named.size() > MOST_NAMED ? " …" : "");
         }
     }
 

@@ -116,18 +116,52 @@ final class MissingCopies {
         return single;
     }
 
-    /** Counts the versions that {@code matter} and that no other node keeps; none in a fleet of one head, which is to keep one copy. */
-    void count(SortedSet<String> heads, SortedSet<String> inReach, BiPredicate<Hash, Version> matter, Instant now) {
+    /**
+     * Counts the versions that {@code matter} and that no other node keeps; none in a fleet of one head, which is to keep one copy. Some of them are copied at once,
+     * for it may not get calm before the next disk is lost.
+     */
+    void count(
+            SortedSet<String> heads,
+            SortedSet<String> inReach,
+            BiPredicate<Hash, Version> matter,
+            Instant now,
+            Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         if (!mayLack || !countFrom.isOver(now)) return;
-        single = 0;
-        if (heads.size() > 1)
-            versions.all().forEach((content, version) -> {
-                if (version.copies().size() == 1
-                        && version.custodians().stream()
-                                .noneMatch(node ->
-                                        !node.equals(self) && !heard.contains(node) && keeps(node, version, inReach))
-                        && matter.test(content, version)) single++;
-            });
+        List<Map.Entry<Hash, Version>> alone = versions.all().entrySet().stream()
+                .filter(one -> heads.size() > 1
+                        && isAlone(one.getValue(), inReach)
+                        && matter.test(one.getKey(), one.getValue()))
+                .toList();
+        single = alone.size();
+        if (isCalm(now) || !inReach.stream().allMatch(node -> node.equals(self) || heard.contains(node))) return;
+        for (Map.Entry<Hash, Version> one : alone.subList(0, Math.min(single, LibraryCore.COPIES_AT_ONCE)))
+            copyAtOnce(one.getKey(), one.getValue(), heads, inReach, out);
+    }
+
+    private boolean isAlone(Version version, SortedSet<String> inReach) {
+        return version.copies().size() == 1
+                && version.custodians().stream()
+                        .noneMatch(
+                                node -> !node.equals(self) && !heard.contains(node) && keeps(node, version, inReach));
+    }
+
+    /** To a head that was not to keep it: one that has lost it would read it all again. */
+    private void copyAtOnce(
+            Hash content,
+            Version version,
+            SortedSet<String> heads,
+            SortedSet<String> inReach,
+            Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        List<String> from = sparing.avoided(heads.stream()
+                .filter(head -> inReach.contains(head)
+                        && !head.equals(self)
+                        && !version.custodians().contains(head))
+                .toList());
+        if (from.isEmpty()) return;
+        List<String> custodians = new ArrayList<>(version.custodians());
+        custodians.add(from.get(Math.floorMod(content.hashCode(), from.size())));
+        out.send(
+                custodians.getLast(), new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at()));
     }
 
     /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */

@@ -17,28 +17,39 @@ class LostDocumentsTest {
 
     @Test
     void aDocumentHasOneCopyUntilTheNodeThatLostItHasAnother() {
-        LibraryFleet fleet = new LibraryFleet("a", "b", "c");
-        Document document = document("doc", "one");
-        String replica = fleet.node("a").replicaFor(document);
-        fleet.feed(replica, document("other", "two"));
-        fleet.feed(replica, document("other"));
-        fleet.feed("a", document);
-        fleet.tell("a", new LibraryMessage.StudyDone(document.content()));
-        fleet.rest();
+        LibraryFleet fleet = new LibraryFleet("a", "b");
+        fleet.feed("b", document("withdrawn", "two"));
+        fleet.feed("b", document("withdrawn"));
+        fleet.feed("a", document("doc", "one"));
+        pass(fleet);
         assertThat(fleet.node("a").core.single()).isZero();
 
-        wipe(fleet, replica);
-        fleet.now = fleet.now.plus(LibraryCore.REVIEW);
-        fleet.fireTimers("a");
+        wipe(fleet, "b");
+        review(fleet);
         assertThat(fleet.node("a").core.single()).isEqualTo(1);
 
-        fleet.kill(replica);
+        fleet.kill("b");
         pass(fleet);
         assertThat(fleet.node("a").core.single()).as("while that one is away").isEqualTo(1);
 
-        fleet.join(replica);
-        fleet.rest();
+        fleet.join("b");
+        pass(fleet);
         assertThat(fleet.node("a").core.single()).isZero();
+    }
+
+    @Test
+    void theLastCopyIsCopiedThoughItNeverGetsCalmAndIsStillStudiedOnce() {
+        LibraryFleet fleet = new LibraryFleet("a", "b", "c");
+        Document document = document("doc", "one");
+        fleet.feed("a", document);
+
+        wipe(fleet, "a");
+        review(fleet);
+
+        assertThat(fleet.keepers(document)).containsExactly("b", "c");
+        pass(fleet);
+        assertThat(fleet.nodes.values().stream().flatMap(node -> node.studies.stream()))
+                .hasSize(1);
     }
 
     @Test
@@ -65,9 +76,10 @@ class LostDocumentsTest {
         List<Document> documents = new ArrayList<>();
         for (int step = 0; step < 12; step++) {
             String name = NAMES.get(random.nextInt(NAMES.size()));
-            switch (random.nextInt(5)) {
+            switch (random.nextInt(6)) {
                 case 0 -> wipe(fleet, name);
                 case 1 -> pass(fleet);
+                case 3 -> review(fleet);
                 case 2 -> documents.forEach(again -> fleet.feed(name, again));
                 default -> {
                     documents.add(document("doc-" + step, "text " + step));
@@ -90,9 +102,11 @@ class LostDocumentsTest {
 
     /** Two minutes, a review at a time. */
     private static void pass(LibraryFleet fleet) {
-        for (int review = 0; review < 24; review++) {
-            fleet.now = fleet.now.plus(LibraryCore.REVIEW);
-            List.copyOf(fleet.nodes.keySet()).forEach(fleet::fireTimers);
-        }
+        for (int review = 0; review < 24; review++) review(fleet);
+    }
+
+    private static void review(LibraryFleet fleet) {
+        fleet.now = fleet.now.plus(LibraryCore.REVIEW);
+        List.copyOf(fleet.nodes.keySet()).forEach(fleet::fireTimers);
     }
 }
