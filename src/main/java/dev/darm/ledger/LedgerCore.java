@@ -139,8 +139,7 @@ public final class LedgerCore {
      */
     private Optional<ConsensusCore<Block>> takeSeat() {
         if (following.ahead().isPresent() || watch.lack().isPresent()) return Optional.empty();
-        Optional<SigningKey> seat = key.filter(own -> validators().enrols(node, own.publicKey()));
-        return seat.map(own -> {
+        return key.filter(own -> validators().enrols(node, own.publicKey())).map(own -> {
             ConsensusCore<Block> core = new ConsensusCore<>(
                     state.validators(),
                     rotation,
@@ -344,18 +343,17 @@ public final class LedgerCore {
                         consensus,
                         rotation,
                         values,
-                        rejoining.lasts(tip().height(), validators(), connected),
+                        rejoins(),
                         watch.lack())
                 .status(voteSyncs, blockSyncs);
     }
 
     /** Begins what can begin, and hands over all that is to be done. */
     private List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> done(Instant now) {
-        boolean rejoins = rejoining.lasts(tip().height(), validators(), connected);
         if (!isIdle()) lull.end().ifPresent(due -> decideOn(due, now));
         consensus.ifPresent(core -> {
             if (core.awaitsValue()) offer(core.height(), core.round(), now);
-            if (rejoins || tip().height() + 1 < forgottenBelow) return;
+            if (rejoins() || tip().height() + 1 < forgottenBelow) return;
             while (core.height() <= tip().height() && (!mempool.isEmpty() || core.knowsOf(tip().height() + 1))) {
                 rejoining.end();
                 decideOn(new ConsensusInput.Begin<>(tip().height() + 1), now);
@@ -364,6 +362,10 @@ public final class LedgerCore {
         List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> taken = effects;
         effects = new Effects<>();
         return taken;
+    }
+
+    private boolean rejoins() {
+        return rejoining.lasts(tip().height(), validators(), connected);
     }
 
     private void spoken(String from, ConsensusMessage message, Instant now) {
@@ -587,9 +589,8 @@ public final class LedgerCore {
     }
 
     private void toValidators(PeerMessage message) {
-        for (ValidatorSet.Member member : validators().members()) {
+        for (ValidatorSet.Member member : validators().members())
             if (connected.contains(member.name())) to(member.name(), message);
-        }
     }
 
     private void to(String peer, PeerMessage message) {
