@@ -17,6 +17,7 @@ final class JiraText {
 
     private static final int LOOKED_AT = 400;
     private static final Pattern HEADING = Pattern.compile("h([1-6])\\. ++(\\S.*)");
+    private static final Pattern TITLE_LINE = Pattern.compile("\\p{Lu}[\\p{L}\\p{N} ()'&/-]{2,79}");
     private static final Pattern ITEM = Pattern.compile("([*#]{1,8}) ++(.*)");
     private static final Pattern CODE = Pattern.compile(
             "(?:\\{(code|noformat)(?::(?:(\\w{1,20})(?=[|}]))?[^}]{0,300})?}|<pre>(?:<code[^>]{0,100}>)?)(.*)");
@@ -56,7 +57,16 @@ final class JiraText {
     static List<String> asMarkdown(List<String> lines) {
         JiraText reading = new JiraText(lines);
         while (reading.plain.size() < lines.size()) reading.block(reading.plain.size());
+        reading.title();
         return reading.plain;
+    }
+
+    /** A page has no mark for its title, which exports put alone on the first line. */
+    private void title() {
+        int first = BlockMarks.behindBlank(lines, 0);
+        if (first + 1 < lines.size()
+                && TITLE_LINE.matcher(lines.get(first).strip()).matches()
+                && lines.get(first + 1).isBlank()) plain.set(first, "# " + plain.get(first));
     }
 
     private void block(int at) {

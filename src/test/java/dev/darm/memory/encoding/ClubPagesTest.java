@@ -219,4 +219,10 @@ class ClubPagesTest {
                         <tr><td>Boat</td><td>20 euros</td></tr>
                         </table>""")).contains("Old prices: Item: Boat; Price: 20 euros @ Old prices");
     }
+
+    @Test
+    void theFirstLineOfAnExportedPageIsItsTitle() {
+        assertThat(read("a.txt", "\nGarden Pump\n\nh2. Cleaning\n\nThe filter is rinsed in May."))
+                .containsExactly("The filter is rinsed in May. @ Garden Pump \u203A Cleaning");
+    }
 }
