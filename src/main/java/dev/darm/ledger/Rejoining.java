@@ -62,10 +62,7 @@ final class Rejoining {
     }
 
     private boolean hasQuorum(ValidatorSet validators, SortedSet<String> connected) {
-        return validators.members().stream()
-                        .filter(member -> member.name().equals(node) || connected.contains(member.name()))
-                        .mapToLong(ValidatorSet.Member::power)
-                        .sum()
+        return validators.powerOf(member -> member.name().equals(node) || connected.contains(member.name()))
                 >= validators.quorumPower();
     }
 

@@ -91,10 +91,7 @@ record Standing(
         if (catchUp.highest() > tip.height() + 1 || (consensus.isEmpty() && catchUp.highest() > tip.height()))
             return "catching up: at height " + tip.height() + " of " + catchUp.highest()
                     + catchUp.asked().map(peer -> ", asking " + peer).orElse("");
-        long power = validators.members().stream()
-                .filter(this::here)
-                .mapToLong(ValidatorSet.Member::power)
-                .sum();
+        long power = validators.powerOf(this::here);
         boolean idle = !inProgress() && mempool.isEmpty();
         if (power < validators.quorumPower())
             return (idle ? "idle, and could not commit: " : "") + "not enough validators connected: " + power(power)

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -84,6 +85,11 @@ public record ValidatorSet(List<Member> members) implements Canonical {
         long total = 0;
         for (int at = 0; at < members.size(); at++) total += members.get(at).power;
         return total;
+    }
+
+    /** The power of those members together that {@code which} holds for. */
+    public long powerOf(Predicate<Member> which) {
+        return members.stream().filter(which).mapToLong(Member::power).sum();
     }
 
     /** The least power that is more than two thirds of the total: 2f + 1 of 3f + 1. */

@@ -50,10 +50,7 @@ final class Ahead<V> {
     boolean knowsOf(long height) {
         Shelf<V> shelf = shelves.get(height);
         if (shelf == null) return false;
-        long power = validators.members().stream()
-                .filter(member -> shelf.votes.containsKey(member.key()))
-                .mapToLong(ValidatorSet.Member::power)
-                .sum();
+        long power = validators.powerOf(member -> shelf.votes.containsKey(member.key()));
         return shelf.begun || power >= validators.honestPower();
     }
 

@@ -254,10 +254,7 @@ final class HeightLog<V> {
     long power(int round) {
         Set<PublicKey> speakers = votes.voters(round);
         for (Offer<V> offer : offers(round)) speakers.add(offer.validator());
-        return validators.members().stream()
-                .filter(member -> speakers.contains(member.key()))
-                .mapToLong(ValidatorSet.Member::power)
-                .sum();
+        return validators.powerOf(member -> speakers.contains(member.key()));
     }
 
     /** {@code valid(v)} of the paper, asked once a value. */

@@ -32,6 +32,12 @@ final class JiraText {
     private static final Pattern MONOSPACED =
             Pattern.compile("\\{\\{(.{1,300}?)}}|(?<![^\\s(])@([^@\\s](?:[^@]{0,200}[^@\\s])?)@(?!\\w)");
 
+    private static final Pattern BRACED_EMPHASIS = Pattern.compile("\\{([*_])}");
+    private static final Pattern LINE_BREAK = Pattern.compile("\\\\{2}(?=\\s|$)");
+
+    /** The two backslashes before a host, which Markdown would take for one that is escaped. */
+    private static final Pattern NETWORK_PATH = Pattern.compile("(?<![\\w`])\\\\{2}(?=\\w)");
+
     /** Words between two hyphens. Options of a command look alike, and have no word before the second one. */
     private static final Pattern STRUCK =
             Pattern.compile("(?<![^\\s(|])-([\\p{L}\\p{N}](?:[^-`|]{0,300}[\\p{L}\\p{N}.])?)-(?![^\\s.,;:)|])");
@@ -127,11 +133,7 @@ final class JiraText {
         List<List<String>> rows = new ArrayList<>();
         for (int row = at; row < lines.size() && isRow(lines.get(row).strip()); row++)
             rows.add(cells(inline(lines.get(row))));
-        String first = lines.get(at).strip();
-        boolean headed = (first.startsWith("||") || first.startsWith("|_."))
-                && rows.size() > 1
-                && !lines.get(at + 1).strip().startsWith("||")
-                && !lines.get(at + 1).strip().startsWith("|_.");
+        boolean headed = rows.size() > 1 && isHead(lines.get(at)) && !isHead(lines.get(at + 1));
         if (headed && at > 0 && plain.getLast().isBlank()) {
             plain.removeLast();
             plain.addAll(TableLines.of(rows, true));
@@ -142,21 +144,23 @@ final class JiraText {
         for (List<String> row : rows.subList(headed ? 1 : 0, rows.size())) plain.add(TableLines.asItem(heads, row));
     }
 
+    private static boolean isHead(String line) {
+        String row = line.strip();
+        return row.startsWith("||") || row.startsWith("|_.");
+    }
+
     /** Two bars stand around a head, and in other rows around an empty cell. */
     private static List<String> cells(String row) {
         return PassageBlocks.cells((row.startsWith("||") ? row.replace("||", "|") : row).replace("|_.", "|"));
     }
 
     private static String inline(String written) {
-        String text = MACRO.matcher(TITLE.matcher(written).replaceAll("$1: "))
-                .replaceAll("")
-                .replaceAll("\\{([*_])}", "$1");
+        String text = MACRO.matcher(TITLE.matcher(written).replaceAll("$1: ")).replaceAll("");
+        text = BRACED_EMPHASIS.matcher(text).replaceAll("$1");
         text = NAMED_LINK.matcher(TEXTILE_LINK.matcher(text).replaceAll("$1")).replaceAll("$1");
         text = MONOSPACED.matcher(text).replaceAll("`$1$2`");
-        return STRUCK.matcher(text)
-                .replaceAll("~~$1~~")
-                .replaceAll("\\\\{2}(?=\\s|$)", " ")
-                .replaceAll("(?<![\\w`])\\\\{2}(?=\\w)", "$0$0")
-                .strip();
+        text = STRUCK.matcher(text).replaceAll("~~$1~~");
+        text = LINE_BREAK.matcher(text).replaceAll(" ");
+        return NETWORK_PATH.matcher(text).replaceAll("$0$0").strip();
     }
 }

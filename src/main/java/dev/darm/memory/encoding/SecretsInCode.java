@@ -48,7 +48,7 @@ final class SecretsInCode {
         boolean indented = Examples.isIndented(text);
         if (!indented && !text.contains("```") && !text.contains("~~~")) return passage;
         List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
-        if (indented) lines.replaceAll(new SecretsInCode()::next);
+        if (indented) lines.replaceAll(lineByLine());
         else withhold(lines);
         String rest = String.join("\n", lines);
         return passage.withText(rest.substring(0, Math.min(rest.length(), Passage.MAX_CHARS)));
@@ -57,9 +57,7 @@ final class SecretsInCode {
     /** A value of a record without them; one of several lines may be a whole file of settings. */
     static String without(String value) {
         String rest = Secrets.without(value);
-        return rest.indexOf('\n') < 0
-                ? rest
-                : rest.lines().map(new SecretsInCode()::next).collect(Collectors.joining("\n"));
+        return rest.indexOf('\n') < 0 ? rest : rest.lines().map(lineByLine()).collect(Collectors.joining("\n"));
     }
 
     /** Gives the lines of one block of code without them, to be called in their order. */

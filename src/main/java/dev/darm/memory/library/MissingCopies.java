@@ -127,10 +127,10 @@ final class MissingCopies {
             Instant now,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         if (!mayLack || !countFrom.isOver(now)) return;
+        single = 0;
+        if (heads.size() <= 1) return;
         List<Map.Entry<Hash, Version>> alone = versions.all().entrySet().stream()
-                .filter(one -> heads.size() > 1
-                        && isAlone(one.getValue(), inReach)
-                        && matter.test(one.getKey(), one.getValue()))
+                .filter(one -> isAlone(one.getValue(), inReach) && matter.test(one.getKey(), one.getValue()))
                 .toList();
         single = alone.size();
         if (isCalm(now) || !inReach.stream().allMatch(node -> node.equals(self) || heard.contains(node))) return;
@@ -160,8 +160,11 @@ final class MissingCopies {
         if (from.isEmpty()) return;
         List<String> custodians = new ArrayList<>(version.custodians());
         custodians.add(from.get(Math.floorMod(content.hashCode(), from.size())));
-        out.send(
-                custodians.getLast(), new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at()));
+        out.send(custodians.getLast(), copyOf(version, custodians));
+    }
+
+    private static Copy copyOf(Version version, List<String> custodians) {
+        return new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at());
     }
 
     /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */
@@ -195,7 +198,7 @@ final class MissingCopies {
             }
             if (asked++ == LibraryCore.COPIES_AT_ONCE) break;
             if (!custodians.contains(next.get())) custodians.add(next.get());
-            out.send(next.get(), new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at()));
+            out.send(next.get(), copyOf(version, custodians));
         }
         mayLack = asked > 0 || waits;
         attempts++;

@@ -2,7 +2,6 @@ package dev.darm.memory.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,8 +12,7 @@ class ClubPagesTest {
 
     /** Each claim, and its headings behind an at sign. */
     private static List<String> read(String name, String text) {
-        return DocumentReader.read(name, text, Instant.EPOCH).passages().stream()
-                .flatMap(passage -> ClaimExtractor.extract(passage).stream())
+        return ReadClaims.of(name, text).stream()
                 .map(one -> one.claim().text() + (one.heading().isEmpty() ? "" : " @ " + one.heading()))
                 .toList();
     }
