@@ -81,6 +81,7 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         Deployment deployment = folder.load();
+        deployment.requireEncoderPort();
         FullDisks.of(deployment).forEach(out::println);
         out.flush();
         Preparation.of(deployment).forEach(line -> out.println(line));

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.darm.settings.Checked;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -31,6 +32,12 @@ public record NetworkSettings(NodeAddress self, String bindHost, Transport trans
         AUTO,
         ON,
         OFF
+    }
+
+    /** Whether the node takes {@code port} of 127.0.0.1. */
+    public boolean listensOnLoopback(int port) {
+        return (self.port() == port || self.httpPort() == port)
+                && List.of("127.0.0.1", "localhost", EVERY_ADDRESS).contains(bindHost);
     }
 
     /** Reads the keys below {@code darm}; {@code self} is one of the nodes of {@code cluster}. */

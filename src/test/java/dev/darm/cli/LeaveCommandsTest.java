@@ -21,6 +21,17 @@ class LeaveCommandsTest {
     }
 
     @Test
+    void whoSendsLastCopiesAwayIsToldSo() throws IOException {
+        try (CannedNode node = new CannedNode()) {
+            node.says("/darm/leave", 200, LEAVES);
+            assertThat(node.darm("fabric", "drain", "node-4").out()).doesNotContain("only copy");
+
+            node.says("/darm/status", 200, "{\"counts\": {\"documents here only\": 3}}");
+            assertThat(node.darm("fabric", "drain", "node-4").out()).contains("It had the only copy of 3 documents");
+        }
+    }
+
+    @Test
     void aNodeThatIsNeededStaysAndSaysWhy() throws IOException {
         try (CannedNode node = new CannedNode()) {
             node.says("/darm/leave", 409, "{\"error\": {\"message\": \"node-4 is needed\", \"expected\": \"others\"}}");

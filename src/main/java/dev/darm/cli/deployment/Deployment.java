@@ -96,6 +96,17 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
                 .map(url -> new NodeProcess("encoder", new Program.SentenceEncoder(url.getPort()), runFolder()));
     }
 
+    /** @throws Failure where a node has the port of the {@link #encoder}, so that only one of the two could start */
+    public void requireEncoderPort() {
+        if (!(encoder().map(NodeProcess::program).orElse(null) instanceof Program.SentenceEncoder(int port))) return;
+        for (NodeConfig node : nodes)
+            if (node.network().listensOnLoopback(port))
+                throw new Failure(
+                        ExitCode.CONFIG,
+                        "%s has port %d, which is that of the sentence encoder; give it another in darm.cluster.nodes, or the encoder another in darm.encoding.sentences.url (in %s)"
+                                .formatted(node.node().name(), port, folder));
+    }
+
     /** The nodes, and the sentence encoder beside them. */
     public List<NodeProcess> allProcesses() {
         return Stream.concat(processes().stream(), encoder().stream()).toList();

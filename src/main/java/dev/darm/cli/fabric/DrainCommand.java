@@ -1,6 +1,7 @@
 package dev.darm.cli.fabric;
 
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -20,14 +21,22 @@ import picocli.CommandLine.Command;
 public final class DrainCommand extends OneNodeCommand {
 
     private static final Duration PATIENCE = Duration.ofHours(1);
+    private static final Duration LOOK = Duration.ofSeconds(6);
 
     @Override
     public Integer call() throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
+        long single = api().getFrom(target.address(node), "/darm/status", LOOK)
+                .map(status -> status.path("counts").path("documents here only").asLong())
+                .orElse(0L);
         Farewell.await(api(), NodeApi.JSON.createObjectNode(), PATIENCE, out);
         out.printf(
                 "%s has left and stays away. `./darm up` or `systemctl start darm@%s` on its machine brings it back; if that is off, `./darm fabric wake %s`.%n",
                 node, node, node);
+        if (single > 0)
+            out.printf(
+                    "It had the only copy of %s: leave its data alone, and bring it back soon.%n",
+                    Plural.of(single, "document"));
         return ExitCode.OK.code();
     }
 }
