@@ -1,7 +1,9 @@
 package dev.darm.node;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.Scheduler;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import com.typesafe.config.Config;
 import dev.darm.agent.AgentSettings;
 import dev.darm.agent.Agents;
@@ -16,16 +18,24 @@ import dev.darm.memory.consolidation.ConsolidationSettings;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.ValiditySuite;
 import dev.darm.memory.library.Library;
+import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.model.Router;
 import dev.darm.model.TextModel;
 import dev.darm.node.NodeSettings.Role;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The agents of a node, who study documents and answer questions, and the count of what is still to be learned.
  */
 record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
+
+    /** A page of the library's audit; votes wait while it is made. Chosen. */
+    private static final int SOURCES_AT_ONCE = 200;
+
+    private static final Duration SOURCES_WITHIN = Duration.ofSeconds(30);
 
     static AgentActors start(
             NodeGround ground,
@@ -69,6 +79,13 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm(), shared.consolidator()),
                 "backlog");
         own.library().tell(new Library.ReadBy(context.spawn(agents.readers(backlog), "readers")));
+        Scheduler scheduler = context.getSystem().scheduler();
+        own.library()
+                .tell(new Library.Audit(uri -> AskPattern.<LongTermMemory.Command, List<String>>ask(
+                        shared.longTerm(),
+                        replyTo -> new LongTermMemory.ListSources(uri, SOURCES_AT_ONCE, replyTo),
+                        SOURCES_WITHIN,
+                        scheduler)));
         return new AgentActors(agents, backlog);
     }
 

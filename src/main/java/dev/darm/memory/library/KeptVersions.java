@@ -25,8 +25,12 @@ final class KeptVersions {
     /** Each in the latest record that has it. */
     private final Map<Hash, Place> passages = new HashMap<>();
 
+    /** The versions that may have too few copies; all others had enough at the last look. */
+    private final TreeMap<Hash, Version> doubtful = new TreeMap<>();
+
     void put(Hash content, Version version, List<Passage> its) {
         versions.put(content, version);
+        doubtful.put(content, version);
         for (int i = 0; i < its.size(); i++) passages.put(its.get(i).hash(), new Place(version.record(), i));
     }
 
@@ -37,6 +41,16 @@ final class KeptVersions {
 
     SortedMap<Hash, Version> all() {
         return Collections.unmodifiableSortedMap(versions);
+    }
+
+    /** Heads or nodes in reach have changed, so any version may have too few copies. */
+    void doubtAll() {
+        doubtful.putAll(versions);
+    }
+
+    /** The versions that may have too few copies. Whoever finds that one has enough takes it out. */
+    SortedMap<Hash, Version> doubtful() {
+        return doubtful;
     }
 
     /** Whether it has {@code content} as it was fed {@code at} that time, or later; by milliseconds, for the log keeps no more of a time. */

@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
@@ -128,6 +129,15 @@ public final class Library extends AbstractBehavior<Library.Command> {
     /** From now on documents are given to {@code reader} to study. */
     public record ReadBy(ActorRef<ToStudy> reader) implements Command {}
 
+    /** The documents on which long-term memory rests. */
+    public interface Sources {
+        /** Some of their URIs in order, those next after {@code uri}; none at the end. */
+        CompletionStage<List<String>> after(String uri);
+    }
+
+    /** Has the library look once, when all heads have told what they keep, whether one of {@code sources} is lost. */
+    public record Audit(Sources sources) implements Command {}
+
     /** Short-term memory was lost, so what this node has studied is studied again. Answered once that is noted on the disk. */
     public record StudyAgain(ActorRef<Done> replyTo) implements Command {}
 
@@ -169,6 +179,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private record LookAgain(String uri) implements Command {}
 
+    /** @param uris nothing where long-term memory has not answered */
+    private record SourcesAre(Optional<List<String>> uris) implements Command {}
+
     /** Documents that are kept in heap, of at most 200 KiB each: as many large ones as fill short-term memory, whose claims are voted on in turns. */
     private static final int MOST_AT_HAND = 12;
 
@@ -198,6 +211,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
 
     private Optional<ActorRef<ToStudy>> reader = Optional.empty();
     private boolean unsynced;
+    private final SourceAudit audit;
 
     /** Documents that were read last, by their place in the log: each head fetches every passage of a document by itself. */
     private final LinkedHashMap<Long, Document> latest = new LinkedHashMap<>(16, 0.75f, true);
@@ -242,6 +256,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
         this.shell = new Shell<>(self, context, timers, ToSelf::new, new Hands());
         this.world = WorldExtension.of(context.getSystem());
         this.core = new LibraryCore(self, heads);
+        this.audit = new SourceAudit(core, () -> core.hasHeardAll(world.now()));
         this.studied = context.messageAdapter(StudyResult.class, result -> {
             Hash read = Objects.requireNonNullElse(readFor.remove(result.content()), result.content());
             return new ToSelf(
@@ -316,11 +331,18 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 documents.forEach(this::lookAgainSoon);
             }
             case LookAgain(String uri) -> lookAgain(uri);
-            case LookAtPower() ->
+            case Audit(Sources sources) -> audit.of(sources);
+            case SourcesAre(Optional<List<String>> uris) -> {
+                audit.take(uris).ifPresent(this::warn);
+                if (uris.isPresent()) askForSources();
+            }
+            case LookAtPower() -> {
                 tell(
                         world.affords(EnergyUse.BACKGROUND)
                                 ? new LibraryMessage.Review()
                                 : new LibraryMessage.Sparing(self));
+                askForSources();
+            }
             case Flush() -> {
                 if (world.unlikely(Unlikely.LIBRARY_SYNC_LATER))
                     getContext().getSelf().tell(new Flush());
@@ -328,6 +350,15 @@ public final class Library extends AbstractBehavior<Library.Command> {
             }
         }
         return this;
+    }
+
+    private void askForSources() {
+        audit.ask().ifPresent(asked -> getContext()
+                .pipeToSelf(asked, (uris, _) -> new SourcesAre(Optional.ofNullable(uris))));
+    }
+
+    private void warn(LibraryMessage.Lost lost) {
+        getContext().getLog().warn("{}", lost.words());
     }
 
     /** A version that was put back had nothing new for a node whose chain still held its claims; their withdrawal was under way, or that node behind. */
@@ -428,7 +459,7 @@ public final class Library extends AbstractBehavior<Library.Command> {
         public void publish(LibraryMessage news) {
             if (!(news instanceof LibraryMessage.Lost lost))
                 throw new IllegalStateException("the library publishes only losses: " + news);
-            getContext().getLog().warn("{}", lost.words());
+            warn(lost);
         }
 
         @Override

@@ -48,6 +48,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,6 @@ public final class LibraryCore {
 
     /** How often documents without a steward in reach are looked for. */
     static final Duration REVIEW = Duration.ofSeconds(5);
-
-    /** How long a document's steward may be out of reach before the next custodian studies it. */
-    static final Duration TAKEOVER = Duration.ofSeconds(30);
 
     /** Entries in one catalogue message. */
     static final int CATALOGUE_MAX = 500;
@@ -90,11 +88,10 @@ public final class LibraryCore {
     private final Map<Hash, List<FeedWaiter>> waiters = new HashMap<>();
     private final Map<Hash, String> givenBy = new HashMap<>();
     private final SparingNodes sparing = new SparingNodes();
-    private final TreeMap<String, Deadline> absentUntil = new TreeMap<>();
+    private final Stewards stewards;
     private SortedSet<String> inReach;
     private final MissingCopies missing;
     private final LostDocuments lost;
-    private int orphans;
 
     /** When what is away, put off or lacks copies is looked through again. */
     private Deadline round = Deadline.PASSED;
@@ -113,6 +110,7 @@ public final class LibraryCore {
         this.heads = new TreeSet<>(heads);
         this.inReach = new TreeSet<>(List.of(self));
         this.missing = new MissingCopies(self, versions, sparing, studies, this::isStudied);
+        this.stewards = new Stewards(self, versions);
         this.lost = new LostDocuments(self, versions, current);
     }
 
@@ -177,12 +175,12 @@ public final class LibraryCore {
 
     /** Versions that this node is to study, studies, or will take over from a steward who is away; not those of one in reach. */
     public int unstudied() {
-        return studies.size() + orphans;
+        return studies.size() + stewards.orphans();
     }
 
     /** Those of them that are of {@code fed}, and all that it will take over. */
     int unstudied(FedNames fed) {
-        return versions.count(studies.all(), fed) + orphans;
+        return versions.count(studies.all(), fed) + stewards.orphans();
     }
 
     /** The newest version of {@code uri} that this node has heard of. */
@@ -207,6 +205,16 @@ public final class LibraryCore {
     /** Whether the others have had the time to tell what they keep. Until then a node that has started takes the newest version that it keeps for the newest of all. */
     boolean hasHeardOthers(Instant now) {
         return missing.wasCalm(now);
+    }
+
+    /** Whether every head and every node in reach has told all that it keeps. */
+    boolean hasHeardAll(Instant now) {
+        return missing.isCalm(now) && missing.hasHeard(heads) && missing.hasHeard(inReach);
+    }
+
+    /** Takes those of {@code sources} for lost of which it has not heard, once it {@linkplain #hasHeardAll has heard all}, and gives them. */
+    List<String> unheardOf(List<String> sources) {
+        return lost.unheardOf(sources);
     }
 
     boolean isStudied(Hash content) {
@@ -451,7 +459,7 @@ public final class LibraryCore {
         for (String node : inReach) if (!reach.names().contains(node)) current.left(node, now);
         inReach = new TreeSet<>(reach.names());
         inReach.add(self);
-        absentUntil.keySet().removeAll(inReach);
+        stewards.inReach(inReach);
         for (String node : arrived) sendCatalogue(node, out);
         for (Request request : requests.values()) request.next().addAll(arrived);
         missing.lookWhenCalm(now);
@@ -515,11 +523,10 @@ public final class LibraryCore {
         if (again) {
             round = Deadline.after(now, REVIEW);
             // while some are away, and once when it is known what others keep
-            if (!absentUntil.isEmpty() || missing.isFirstLook(now)) assign(now);
+            if (stewards.isOneAway() || missing.isFirstLook(now)) assign(now);
             else studies.rested();
             lost.look(now, out);
-            missing.count(heads, inReach, this::isAcknowledgedNewest, now, out);
-            missing.make(heads, inReach, now, out);
+            missing.look(heads, inReach, this::isAcknowledgedNewest, now, out);
         }
         // with a low battery slowly, but nothing stays unread for ever
         int most = !sparing.has(self) ? Integer.MAX_VALUE : again ? 1 : 0;
@@ -540,41 +547,14 @@ public final class LibraryCore {
 
     /** Finds all that this node is the steward of. */
     private void assign(Instant now) {
-        List<Hash> mine = new ArrayList<>();
-        orphans = 0;
-        for (Hash content : unstudied) {
-            Version version = versions.get(content);
-            if (version == null) continue;
-            if (steward(version, content, now)) mine.add(content);
-            else if (headsFirst(version.custodians()).stream()
-                    .filter(inReach::contains)
-                    .limit(1)
-                    .anyMatch(self::equals)) orphans++;
-        }
-        studies.setAll(mine);
+        Predicate<Hash> known = content -> missing.isCalm(now) && !waiters.containsKey(content);
+        studies.setAll(stewards.mine(unstudied, heads, inReach, known, now));
     }
 
     private Optional<String> documentToStudy(Hash content) {
         return Optional.ofNullable(versions.get(content))
                 .filter(version -> !stale(version, content))
                 .map(Version::uri);
-    }
-
-    /**
-     * The steward is the first custodian, heads before others, that is in reach, or has not been out of reach for long. One that was asked to keep
-     * the version and never did is none: a head takes its place once it is known what others keep.
-     */
-    private boolean steward(Version version, Hash content, Instant now) {
-        boolean known = missing.isCalm(now) && !waiters.containsKey(content);
-        for (String custodian : headsFirst(version.custodians())) {
-            if (custodian.equals(self)) return true;
-            if (inReach.contains(custodian)) {
-                if (version.copies().contains(custodian) || !known || !heads.contains(self)) return false;
-            } else if (!absentUntil
-                    .computeIfAbsent(custodian, name -> Deadline.after(now, TAKEOVER))
-                    .isOver(now)) return false;
-        }
-        return true;
     }
 
     /** A replaced version that another node was to study. */

@@ -1,6 +1,7 @@
 package dev.darm.memory.library;
 
 import dev.darm.codec.Hash;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.library.LibraryMessage.Catalogue;
 import dev.darm.memory.library.LibraryMessage.Entry;
 import dev.darm.memory.library.LibraryMessage.Lost;
@@ -17,7 +18,8 @@ import java.util.TreeMap;
  * The search for lost documents: those that this node has heard of, and that nobody keeps since a node came back without its data.
  *
  * <p>Of a document that lies elsewhere a node knows one keeper only. So whoever finds that another has lost copies tells all what it keeps itself, and
- * what nobody has spoken for some time after that is lost.
+ * what nobody has spoken for some time after that is lost. A node that has started since has never heard of these: it finds them among the
+ * {@linkplain Library.Sources sources of long-term memory}.
  */
 final class LostDocuments {
 
@@ -32,6 +34,8 @@ final class LostDocuments {
     private Deadline told = Deadline.NEVER;
     private Deadline heard = Deadline.NEVER;
     private List<String> lost = List.of();
+
+    private final Set<String> unheard = new HashSet<>();
 
     LostDocuments(String self, KeptVersions versions, CurrentVersions current) {
         this.self = self;
@@ -77,7 +81,17 @@ final class LostDocuments {
 
     /** How many of those that were found have neither turned up, nor been fed again or withdrawn. */
     int count() {
-        return (int) lost.stream().filter(this::isLost).count();
+        unheard.removeIf(uri -> current.find(uri).isPresent());
+        return unheard.size() + (int) lost.stream().filter(this::isLost).count();
+    }
+
+    /** Takes those of {@code sources} for lost of which nobody has told, and gives them. Not words of agents: nobody could feed one again, and so end the alarm. */
+    List<String> unheardOf(List<String> sources) {
+        List<String> found = sources.stream()
+                .filter(uri -> current.find(uri).isEmpty() && !uri.startsWith(AgentSource.SCHEME))
+                .toList();
+        unheard.addAll(found);
+        return found;
     }
 
     private boolean isLost(String uri) {

@@ -73,6 +73,7 @@ final class MissingCopies {
         if (isCalm(now)) settled = Deadline.PASSED;
         else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, SETTLES_WITHIN);
         mayLack = true;
+        versions.doubtAll();
         calmFrom = Deadline.after(now, LibraryCore.CALM);
         countFrom = Deadline.after(now, LibraryCore.PATIENCE);
         attempts = 0;
@@ -111,31 +112,47 @@ final class MissingCopies {
         heard.add(node);
     }
 
-    /** How many of the versions that matter lay on this node only, at the last {@link #count}. */
+    /** Whether all of {@code nodes} but this one have done so. */
+    boolean hasHeard(Collection<String> nodes) {
+        return nodes.stream().allMatch(node -> node.equals(self) || heard.contains(node));
+    }
+
+    /** How many of the versions that matter lay on this node only, at the last {@link #look}. */
     int single() {
         return single;
     }
 
     /**
-     * Counts the versions that {@code matter} and that no other node keeps; none in a fleet of one head, which is to keep one copy. Some of them are copied at once,
-     * for it may not get calm before the next disk is lost.
+     * Counts the last copies among the versions that {@code matter}, and asks for the copies that lack. It takes time for these and for new versions only.
+     * Until it is calm only last copies are copied, for it may not get calm before the next disk is lost.
      */
-    void count(
+    void look(
             SortedSet<String> heads,
             SortedSet<String> inReach,
             BiPredicate<Hash, Version> matter,
             Instant now,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        versions.doubtful()
+                .values()
+                .removeIf(version -> hasEnough(version, heads, inReach)
+                        && (heads.size() <= 1 || version.copies().size() > 1));
         if (!mayLack || !countFrom.isOver(now)) return;
-        single = 0;
-        if (heads.size() <= 1) return;
-        List<Map.Entry<Hash, Version>> alone = versions.all().entrySet().stream()
-                .filter(one -> isAlone(one.getValue(), inReach) && matter.test(one.getKey(), one.getValue()))
+        // a fleet of one head is to keep one copy
+        List<Map.Entry<Hash, Version>> alone = versions.doubtful().entrySet().stream()
+                .filter(one -> heads.size() > 1
+                        && isAlone(one.getValue(), inReach)
+                        && matter.test(one.getKey(), one.getValue()))
                 .toList();
         single = alone.size();
-        if (isCalm(now) || !inReach.stream().allMatch(node -> node.equals(self) || heard.contains(node))) return;
-        for (Map.Entry<Hash, Version> one : alone.subList(0, Math.min(single, LibraryCore.COPIES_AT_ONCE)))
-            copyAtOnce(one.getKey(), one.getValue(), heads, inReach, out);
+        if (isCalm(now)) make(heads, inReach, out);
+        else if (hasHeard(inReach))
+            for (Map.Entry<Hash, Version> one : alone.subList(0, Math.min(single, LibraryCore.COPIES_AT_ONCE)))
+                copyAtOnce(one.getKey(), one.getValue(), heads, inReach, out);
+    }
+
+    private static boolean hasEnough(Version version, SortedSet<String> heads, SortedSet<String> inReach) {
+        return heads.stream().filter(head -> keeps(head, version, inReach)).count()
+                >= Math.min(LibraryCore.COPIES, heads.size());
     }
 
     private boolean isAlone(Version version, SortedSet<String> inReach) {
@@ -168,19 +185,16 @@ final class MissingCopies {
     }
 
     /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */
-    void make(
+    private void make(
             SortedSet<String> heads,
             SortedSet<String> inReach,
-            Instant now,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        if (!mayLack || !isCalm(now)) return;
         int asked = 0;
         boolean waits = false;
         lacked = false;
-        for (Map.Entry<Hash, Version> each : versions.all().entrySet()) {
+        for (Map.Entry<Hash, Version> each : versions.doubtful().entrySet()) {
             Version version = each.getValue();
-            if (heads.stream().filter(head -> keeps(head, version, inReach)).count()
-                    >= Math.min(LibraryCore.COPIES, heads.size())) continue;
+            if (hasEnough(version, heads, inReach)) continue;
             lacked = true;
             Optional<String> next = nextKeeper(each.getKey(), version, heads, inReach);
             if (next.isEmpty()) continue;

@@ -234,6 +234,14 @@ final class Engrams {
         return found;
     }
 
+    /** The documents on which entries rest, in order: at most {@code most}, next after {@code uri}. */
+    List<String> sourcesAfter(String uri, int most) {
+        return claimsByDocument.tailMap(uri, false).keySet().stream()
+                .filter(document -> !from(document).isEmpty())
+                .limit(most)
+                .toList();
+    }
+
     /** The height of the tombstone that named {@code commitment}. */
     Optional<Long> forgottenAt(Hash commitment) {
         return Optional.ofNullable(forgotten.get(commitment)).map(Fact.Burial::height);

@@ -75,6 +75,9 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     /** The entries that rest on one document, by the ids of their claims. */
     public record GetFrom(String uri, ActorRef<Entries> replyTo) implements Command {}
 
+    /** At most {@code most} of the documents on which entries rest: their URIs in order, next after {@code uri}. */
+    public record ListSources(String uri, int most, ActorRef<List<String>> replyTo) implements Command {}
+
     /** The entries that were found, by the claim id or commitment that was asked for. */
     public record Entries(SortedMap<Hash, LongTermEntry> entries) {}
 
@@ -172,7 +175,7 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
     private final List<ActorRef<LongTermOutput>> followers = new ArrayList<>();
 
     /** A document that is held against a memory which is half read would seem to say much anew, and to drop nothing. */
-    private final Queue<GetFrom> awaitingReplay = new ArrayDeque<>();
+    private final Queue<Runnable> awaitingReplay = new ArrayDeque<>();
 
     /** Forgotten bodies whose marks only other nodes have. */
     private final TreeSet<Hash> unmarked = new TreeSet<>();
@@ -265,7 +268,10 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
             case GetFacts(Hash key, ActorRef<Facts> replyTo) ->
                 replyTo.tell(new Facts(List.copyOf(core.factsOf(key)), core.forgottenAt(key)));
             case GetHistory(Hash key, ActorRef<ClaimHistory> replyTo) -> replyTo.tell(core.history(key));
-            case GetFrom asked -> awaitingReplay.add(asked);
+            case GetFrom(String uri, ActorRef<Entries> replyTo) ->
+                awaitingReplay.add(() -> replyTo.tell(new Entries(core.from(uri))));
+            case ListSources(String uri, int most, ActorRef<List<String>> replyTo) ->
+                awaitingReplay.add(() -> replyTo.tell(core.sourcesAfter(uri, most)));
             case GetSource(SourceScope source, ActorRef<SourceRecord> replyTo) -> replyTo.tell(core.of(source));
             case Stand(List<Hash> commitments, ActorRef<Standing> replyTo) ->
                 replyTo.tell(new Standing(commitments.stream().allMatch(core::stands)));
@@ -332,10 +338,8 @@ public final class LongTermMemory extends AbstractBehavior<LongTermMemory.Comman
                 if (!busy || !reading && isTimeToAskAgain(++unanswered)) pull();
             }
         }
-        while (core.hasReplayed() && !awaitingReplay.isEmpty()) {
-            GetFrom asked = awaitingReplay.remove();
-            asked.replyTo().tell(new Entries(core.from(asked.uri())));
-        }
+        while (core.hasReplayed() && !awaitingReplay.isEmpty())
+            awaitingReplay.remove().run();
         return this;
     }
 

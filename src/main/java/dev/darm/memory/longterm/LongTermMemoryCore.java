@@ -343,6 +343,11 @@ public final class LongTermMemoryCore {
         return engrams.from(uri);
     }
 
+    /** The documents on which entries rest, in order: at most {@code most}, next after {@code uri}. */
+    public List<String> sourcesAfter(String uri, int most) {
+        return engrams.sourcesAfter(uri, most);
+    }
+
     /** The part that {@code source} has in long-term memory. */
     public SourceRecord of(SourceScope source) {
         return engrams.of(source);

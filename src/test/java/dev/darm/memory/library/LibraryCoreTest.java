@@ -159,7 +159,7 @@ class LibraryCoreTest {
                 .as("what it says is still to be read")
                 .isOne();
 
-        fleet.now = fleet.now.plus(LibraryCore.TAKEOVER);
+        fleet.now = fleet.now.plus(Stewards.TAKEOVER);
         fleet.fireTimers(replica);
 
         assertThat(fleet.node(replica).studies).hasSize(1);
@@ -191,9 +191,9 @@ class LibraryCoreTest {
         fleet.tell("a", new LibraryMessage.StudyDone(old.content()));
         fleet.feed("a", document("doc", "two"));
         fleet.kill("a");
-        fleet.now = fleet.now.plus(LibraryCore.TAKEOVER.multipliedBy(2));
+        fleet.now = fleet.now.plus(Stewards.TAKEOVER.multipliedBy(2));
         fleet.fireTimers(replica);
-        fleet.now = fleet.now.plus(LibraryCore.TAKEOVER.multipliedBy(2));
+        fleet.now = fleet.now.plus(Stewards.TAKEOVER.multipliedBy(2));
         fleet.fireTimers(replica);
 
         assertThat(fleet.node(replica).studies)

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.memory.claim.Document;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,35 @@ class LostDocumentsTest {
         assertThat(witness.core.lost()).isEqualTo(1);
         fleet.feed("a", document);
         assertThat(witness.core.lost()).isZero();
+    }
+
+    @Test
+    void theAuditWaitsForEveryHeadGoesOnAfterAMissedPageAndEnds() {
+        LibraryFleet fleet = new LibraryFleet("a", "b");
+        fleet.feed("b", document("kept", "one"));
+        LibraryCore core = fleet.node("a").core;
+        SourceAudit audit = new SourceAudit(core, () -> core.hasHeardAll(fleet.now));
+        List<String> asked = new ArrayList<>();
+        audit.of(uri -> {
+            asked.add(uri);
+            return new CompletableFuture<>();
+        });
+        pass(fleet);
+        assertThat(audit.ask()).as("while c may keep some").isEmpty();
+
+        fleet.join("c");
+        pass(fleet);
+        audit.ask();
+        assertThat(audit.ask()).as("one page at a time").isEmpty();
+        audit.take(Optional.of(List.of("agent:ada/1", "gone", "kept")));
+        audit.ask();
+        audit.take(Optional.empty());
+        audit.ask();
+
+        assertThat(audit.take(Optional.of(List.of()))).contains(new LibraryMessage.Lost(List.of("gone")));
+        assertThat(audit.ask()).isEmpty();
+        assertThat(asked).containsExactly("", "kept", "kept");
+        assertThat(core.lost()).isEqualTo(1);
     }
 
     @Property(tries = 60)

@@ -44,7 +44,7 @@ class SparingNodesTest {
 
         fleet.kill("b");
         fleet.kill("c");
-        fleet.now = fleet.now.plus(LibraryCore.TAKEOVER);
+        fleet.now = fleet.now.plus(Stewards.TAKEOVER);
         fleet.fireTimers("a");
 
         assertThat(fleet.node("a").core.unstudied()).isEqualTo(10);

@@ -45,6 +45,37 @@ class ComingBackSimTest {
     }
 
     @Test
+    void documentsThatWereLostWhileAllNodesWereDownAreToldOfUntilTheyAreFedAgainOrWithdrawn() {
+        FourNodes.run(fleet -> {
+            NAMES.forEach(name -> FourNodes.feed(fleet, "n2", name + ".md", name + " plays the oboe."));
+            pass(fleet, 10);
+            FourNodes.feed(fleet, "n2", "Alder.md", "");
+            pass(fleet, 10);
+
+            fleet.nodes().forEach(SimulatedNode::crash);
+            List.of("n2", "n3", "n4").forEach(name -> fleet.node(name).disk().wipe());
+            List.of("n1", "n2", "n3", "n4").forEach(name -> start(fleet, name));
+            pass(fleet, 130);
+
+            Supplier<Long> lost = () -> PortCalls.of(fleet, fleet.node("n1"), GatewayPort::status)
+                    .counts()
+                    .getOrDefault("documents lost", 0L);
+            long unread = NAMES.stream()
+                    .skip(1)
+                    .filter(name -> PortCalls.of(fleet, fleet.node("n1"), port -> port.document(name + ".md"))
+                            .isEmpty())
+                    .count();
+            assertThat(lost.get()).isPositive().isEqualTo(unread);
+
+            NAMES.subList(1, 4).forEach(name -> FourNodes.feed(fleet, "n3", name + ".md", name + " plays the oboe."));
+            for (String name : NAMES.subList(4, NAMES.size()))
+                PortCalls.of(fleet, fleet.node("n3"), port -> port.provenance().withdraw(name + ".md"));
+            pass(fleet, 10);
+            assertThat(lost.get()).isZero();
+        });
+    }
+
+    @Test
     void anAppendThatANodeCannotWriteInTimeAfterItsStartIsRefusedAndNotWrittenLater() {
         FourNodes.run(fleet -> {
             Supplier<Boolean> append = () -> PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
