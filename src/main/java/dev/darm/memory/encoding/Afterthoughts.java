@@ -56,6 +56,9 @@ final class Afterthoughts {
             "(?<=[\\p{L}\\p{N}`%]{2})\\. \\((?<words>[\\p{L}\\p{N}][^\\s():]{0,30}(?: [^\\s():]{1,30})?)\\)\\.?"
                     + AT_THE_END);
 
+    /** The same in square brackets, where it may be what is left of a link: "Ines books the hall. [Done]" */
+    private static final Pattern MARKED = Pattern.compile("\\. \\[(?<words>[\\p{L} ]{2,30})]\\.?" + AT_THE_END);
+
     /** They say nothing of what stands before them. */
     private static final Pattern IDLE = Pattern.compile(
             "(?iu)(?:thanks?|many thanks|cheers|enjoy|have fun|good luck|happy|welcome|sorry|please|bye|regards|best|that['\u2019]s|see|read|learn|more|source|link"
@@ -74,6 +77,9 @@ final class Afterthoughts {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String joined = SHORT.matcher(text).replaceAll(found -> Matcher.quoteReplacement(joined(text, found)));
+        if (joined.contains(". ["))
+            joined = MARKED.matcher(joined)
+                    .replaceAll(found -> VERDICT.matcher(found.group("words")).matches() ? ". (${words})" : "$0");
         joined = retractions(joined);
         if (joined.contains(" over")) joined = successors(joined);
         if (joined.contains(". (")) joined = asides(REMARK.matcher(joined).replaceAll("\u2024"));

@@ -63,6 +63,9 @@ final class ChatPassages {
     private static final Pattern BETWEEN_TABS =
             Pattern.compile(STAMP + "(?<=\\t)[@+%&~]?([\\p{L}\\[_^`{|]\\S{0,39})\\t([^\\t]*)");
 
+    /** The same beside a recording of Zoom, with the time since its beginning. */
+    private static final Pattern OF_A_RECORDING = Pattern.compile(STAMP + "(?<=\\t)([^\\t]{1,120}):\\t(.*)");
+
     /** The same in the chat of a meeting in Zoom, whose words may begin in the next line. */
     private static final Pattern IN_A_MEETING =
             Pattern.compile(STAMP + "From\\s+([^:]{1,120}?)(?:\\s+[Tt]o\\s[^:]{1,120})?\\s?:((?:\\s.*)?)");
@@ -91,6 +94,9 @@ final class ChatPassages {
     private static final Pattern NOTHING = Pattern.compile(
             "(?i)[\\u200E]?(?:<[^>]{0,60}>|(?:image|video|audio|sticker|gif|document) omitted|this message was deleted|you deleted this message|null"
                     + "|reacted to \".{0,80}\" with \\S{1,12}|removed an? \\S{1,12} reaction from \".{0,80}\")\\.?");
+
+    /** Zoom's line above a reply. */
+    private static final Pattern REPLYING = Pattern.compile("^Replying to \"[^\\n]{0,80}\"\\s*+");
 
     /** A question in a message; the last one is the one that gets an answer. */
     private static final Pattern QUESTION =
@@ -216,6 +222,7 @@ final class ChatPassages {
     private static Optional<Matcher> logged(String line) {
         Matcher logged = LOGGED.matcher(head(line));
         return logged.matches()
+                        || logged.usePattern(OF_A_RECORDING).matches()
                         || logged.usePattern(BETWEEN_TABS).matches()
                         || logged.usePattern(OF_A_BOT).matches()
                         || logged.usePattern(IN_A_MEETING).matches()
@@ -344,7 +351,7 @@ final class ChatPassages {
     }
 
     private void end() {
-        String said = text.toString().strip();
+        String said = REPLYING.matcher(text.toString().strip()).replaceFirst("");
         text.setLength(0);
         exported = false;
         // Zoom has the words below the name
@@ -356,7 +363,10 @@ final class ChatPassages {
         String answered = addressed.matches() ? questions.getOrDefault(addressed.group(1), "") : "";
         if (!answered.isEmpty()) heading.add(answered);
         else if (!asked.isEmpty() && !asker.equals(author)) heading.add(asked);
-        if (!time.isBlank()) heading.add(time.strip());
+        // without a day it is read as prose: its later sentences would lose the author, and a clock would stand before
+        // the first
+        if (time.isBlank() || time.startsWith(" ")) whole = InnerPoints.joined(Texts.folded(whole));
+        else heading.add(time);
         for (Pieces.Piece piece : Pieces.of(new NoteDate(day, true).resolve(whole), line))
             passages.add(new Passage(uri, piece.line(), Headings.join(heading), piece.text(), Optional.empty()));
         Matcher question = QUESTION.matcher(said);

@@ -173,7 +173,7 @@ public final class DocumentReader {
     }
 
     private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
-        List<Passage> whole =
+        List<Passage> mended =
                 Examples.kept(passages.stream()
                                 .map(SecretsInCode::withheld)
                                 .map(OpenLines::joined)
@@ -198,10 +198,12 @@ public final class DocumentReader {
                         .map(LoneConditions::of)
                         .map(SpeakerLines::of)
                         .map(OuterItems::withTheirNames)
-                        .map(PlacedLines::of)
-                        .map(Fragments::beside)
-                        .flatMap(List::stream)
                         .toList();
+        List<Passage> whole = TermEntries.named(mended).stream()
+                .map(PlacedLines::of)
+                .map(Fragments::beside)
+                .flatMap(List::stream)
+                .toList();
         return new Readable(
                 parts(
                         uri,

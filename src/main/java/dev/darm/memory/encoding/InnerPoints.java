@@ -42,6 +42,10 @@ final class InnerPoints {
     private static final Pattern ANSWERED = Pattern.compile(
             "(?<=[\\p{L}\\p{N}`)])\\?(?=(?: {1,2}|\\n[ \\t]{0,8})(?:Yes|No|Yep|Nope|Not yet|Not really|Ja|Nein|Oui|Non|S\u00ED)(?:[,;:]| [-\u2013\u2014] )(?<reason>[^.!?]{1,300}+))");
 
+    /** A question that is to be put to somebody or something, and ends its line: "For the time, say: What time is it?" */
+    private static final Pattern TO_BE_ASKED = Pattern.compile(
+            "(?m)((?:, (?:just |simply )?(?:say|ask|type)|\\bSay)(?: [\\p{L} ]{1,30})?: [^.!?\\n]{3,160})\\?([\"\u201D]?)[ \\t]*+$");
+
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final BeforeAPoint COUNTED = BeforeAPoint.of(
             6,
@@ -106,6 +110,7 @@ final class InnerPoints {
             kept = ANSWERED.matcher(kept)
                     .replaceAll(
                             asked -> Terms.informative(asked.group("reason")).isEmpty() ? "?" : "\uFF1F");
+        if (kept.indexOf('?') >= 0) kept = TO_BE_ASKED.matcher(kept).replaceAll("$1\uFF1F$2.");
         if (kept.contains(".."))
             kept = RANGE.matcher(kept).replaceAll(dots -> dots.group().replace('.', '\u2024'));
         if (kept.contains("...") || kept.indexOf('\u2026') >= 0)

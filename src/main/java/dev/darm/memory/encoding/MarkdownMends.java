@@ -10,6 +10,9 @@ final class MarkdownMends {
     /** Changes those of {@code lines} from the index {@code from} on. */
     static void apply(List<String> lines, int from) {
         CaptionsBelow.lift(lines, from);
+        CrampedItems.part(lines, from);
+        ShellSessions.mend(lines, from);
+        TermEntries.mark(lines, from);
         InterruptedSentences.join(lines, from);
         DefinitionLists.join(lines, from);
         Suppositions.mark(lines, from);

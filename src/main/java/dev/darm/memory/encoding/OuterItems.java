@@ -27,6 +27,8 @@ final class OuterItems {
     private static final Pattern TURNS =
             Pattern.compile("(?:But|However|Instead|Actually|Otherwise|Now|In fact|Unlike)\\b");
 
+    private static final Pattern GOES_ON = Pattern.compile("[^:=]{1,60} (?:is|are|include|includes):");
+
     /** A name with a full stop, and the mark of an item below it. */
     private static final Pattern CLOSED_NAME = Pattern.compile(
             "(?m)^((?<margin> *+)[-*+] (?<name>[\\p{L}\\p{N}][^\\s.]{0,40}+(?: [^\\s.]{1,40}+){0,2}))\\.(?= *+\\n\\k<margin>[ \\t]++(?:[-*+]|\\d{1,2}\\.) )");
@@ -91,7 +93,7 @@ final class OuterItems {
         if (!passage.text().contains(": ") || !isPlain(passage)) return passage;
         List<String> lines = new ArrayList<>(List.of(passage.text().split("\n", -1)));
         for (Block block : PassageBlocks.of(passage.text(), 0))
-            if (block instanceof Item item) name(item).ifPresent(name -> repeat(name, item, lines));
+            if (block instanceof Item item) name(item).ifPresent(name -> repeat(name, item.text(), lines));
         String text = String.join("\n", lines);
         return text.equals(passage.text()) || text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
     }
@@ -101,18 +103,23 @@ final class OuterItems {
         return Optional.of(named)
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group("name"))
-                .filter(name -> !NO_NAME.matcher(name).find()
-                        && Assertion.words(name).stream().skip(1).noneMatch(Assertion::verb)
-                        && NamedDate.in(name).isEmpty()
-                        && !Terms.informative(name).isEmpty());
+                .filter(OuterItems::isAName);
     }
 
-    /** From the last sentence to the second, so that the places of those before hold. One that has a name of its own ends what the first is on. */
-    private static void repeat(String name, Item item, List<String> lines) {
-        String words = item.text().toString();
+    /** Whether words before a colon name a thing, and are no verdict, sentence or date. */
+    static boolean isAName(String words) {
+        return !NO_NAME.matcher(words).find()
+                && Assertion.words(words).stream().skip(1).noneMatch(Assertion::verb)
+                && NamedDate.in(words).isEmpty()
+                && !Terms.informative(words).isEmpty();
+    }
+
+    /** Puts {@code name} before the later sentences of {@code text} in its {@code lines}, from the last on, so that the places of the others hold. One with a name of its own ends what the first is on. */
+    static void repeat(String name, Folded text, List<String> lines) {
+        String words = text.toString();
         List<Sentences.Span> later = Sentences.of(words).stream()
                 .skip(1)
-                .takeWhile(span -> !BlockMarks.keyValue(words.substring(span.from(), span.to()))
+                .takeWhile(span -> !hasAName(words.substring(span.from(), span.to()))
                         && !TURNS.matcher(words).region(span.from(), span.to()).lookingAt())
                 .toList();
         for (Sentences.Span span : later.reversed()) {
@@ -121,30 +128,34 @@ final class OuterItems {
                     || sentence.endsWith(":")
                     || !Character.isUpperCase(sentence.charAt(0))
                     || Terms.frozen(sentence).containsAll(Terms.frozen(name))) continue;
-            int at = item.text().line(span.from());
+            int at = text.line(span.from());
             lines.set(
                     at,
                     new StringBuilder(lines.get(at))
-                            .insert(column(item, span.from(), lines.get(at)), name + ": ")
+                            .insert(column(text, span.from(), lines.get(at)), name + ": ")
                             .toString());
         }
     }
 
-    /** Where in its {@code line} the word at {@code offset} of the item's text begins: behind as many letters as that has of this line before it. */
-    private static int column(Item item, int offset, String line) {
-        String words = item.text().toString();
-        int number = item.text().line(offset);
+    /** "The options are: on, off" has none. */
+    private static boolean hasAName(String sentence) {
+        return BlockMarks.keyValue(sentence) && !GOES_ON.matcher(sentence).lookingAt();
+    }
+
+    /** Where in its {@code line} the word at {@code offset} of {@code text} begins: behind as many letters as that has of this line before it. */
+    private static int column(Folded text, int offset, String line) {
+        String words = text.toString();
+        int number = text.line(offset);
         int letters = 0;
-        for (int at = offset - 1; at >= 0 && item.text().line(at) == number; at--)
-            if (words.charAt(at) != ' ') letters++;
-        int column = number == item.text().line(0) ? BlockMarks.listMark(line) : 0;
+        for (int at = offset - 1; at >= 0 && text.line(at) == number; at--) if (words.charAt(at) != ' ') letters++;
+        int column = number == text.line(0) ? BlockMarks.listMark(line) : 0;
         for (; letters > 0 || Folded.isSpace(line.charAt(column)); column++)
             if (!Folded.isSpace(line.charAt(column))) letters--;
         return column;
     }
 
     /** Whether its lines are those of a list, and of the file. */
-    private static boolean isPlain(Passage passage) {
+    static boolean isPlain(Passage passage) {
         String text = passage.text();
         return !text.contains("```") && text.indexOf('\u2028') < 0 && !ChatPassages.isMessage(passage.heading());
     }

@@ -86,6 +86,7 @@ final class PlainPassages {
         this.hasTerms = manual || restructured;
         this.lines = new ArrayList<>(
                 hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
+        if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
         this.date = NoteDate.of(uri, lines);

@@ -89,6 +89,7 @@ final class ShortLines {
     private Optional<String> withItsEnd(int at) {
         String line = lines.get(at).stripTrailing();
         int next = BlockMarks.behindBlank(lines, at + 1);
+        if (endsWithAPicture(at, next)) return Optional.of(line.substring(0, line.lastIndexOf(": ![")) + ".");
         if (next == lines.size() || line.length() < 3 || headingLevel(at) > 0) return Optional.empty();
         if (BlockMarks.fence(lines.get(next)).isPresent() && staysOpen(line)) return Optional.of(line + ":");
         String before = line.substring(0, line.length() - 1).stripTrailing();
@@ -105,6 +106,19 @@ final class ShortLines {
                         && MarkdownInline.plain(lines.get(next)).isBlank()
                 ? Optional.of(before + ".")
                 : Optional.empty();
+    }
+
+    /** Whether the colon of a line leads in a picture that says nothing, and no block on the line {@code next}. */
+    private boolean endsWithAPicture(int at, int next) {
+        String line = lines.get(at);
+        int colon = line.lastIndexOf(": ![");
+        if (colon < 0 || !MarkdownInline.plain(line.substring(colon + 1)).isBlank()) return false;
+        boolean leads = next < lines.size()
+                && (BlockMarks.fence(lines.get(next)).isPresent()
+                        || BlockMarks.listMark(lines.get(next)) > 0
+                                && (BlockMarks.listMark(line) == 0
+                                        || BlockMarks.indent(lines.get(next)) > BlockMarks.indent(line)));
+        return !leads && Assertion.states(MarkdownInline.plain(line.substring(BlockMarks.listMark(line), colon)) + ".");
     }
 
     /** Whether words end without a mark, as "Test the connection" does above its command. */

@@ -8,6 +8,9 @@ import java.util.Optional;
 /** Remarks within a table: rows that hold nothing but a sentence, mostly across all columns. {@link ClaimExtractor} takes a row from two cells on. */
 final class TableRemarks {
 
+    /** So many words are a sentence without a full stop too, as a step beside its picture is. */
+    private static final int LONGER_THAN_A_NAME = 8;
+
     private TableRemarks() {}
 
     /** {@code passage}, and one for each remark in it. */
@@ -24,10 +27,10 @@ final class TableRemarks {
             boolean across = cells.stream().allMatch(words::equals);
             // below "Myth" or "Task" it is no fact by itself
             String head = heads.isEmpty() ? "" : heads.getFirst();
-            boolean alone = !head.isEmpty() && cells.stream().skip(1).allMatch(String::isEmpty);
+            boolean alone = cells.stream().skip(1).allMatch(String::isEmpty);
             if (!across && !alone || !isASentence(words)) continue;
             if (across) lines[at] = TableLines.row(List.of(words));
-            String said = across ? words : head + ": " + InnerPoints.joined(words);
+            String said = across || head.isEmpty() ? words : head + ": " + InnerPoints.joined(words);
             all.add(new Passage(
                     passage.uri(), passage.firstLine() + at, passage.heading(), said + "\u2028", Optional.empty()));
         }
@@ -36,6 +39,8 @@ final class TableRemarks {
     }
 
     private static boolean isASentence(String words) {
-        return Assertion.closed(words) && Character.isUpperCase(words.charAt(0)) && Assertion.states(words);
+        return (Assertion.closed(words) || Assertion.words(words).size() >= LONGER_THAN_A_NAME)
+                && Character.isUpperCase(words.charAt(0))
+                && Assertion.states(words);
     }
 }

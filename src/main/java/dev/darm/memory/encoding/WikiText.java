@@ -127,13 +127,13 @@ final class WikiText {
             plain.addAll(TableLines.filling(table.get(), code.size()));
             return;
         }
-        code.replaceAll(line -> line.replace("`", "").strip());
+        code.replaceAll(line -> line.replace("```", "").strip());
         // a wiki has it for quotations too; behind a colon it may be what a program prints
-        if (asTyped && !isLedIn() && isProse(code)) code.replaceAll(WikiText::inline);
+        if (asTyped && !isLedIn() && isProse(code)) code.replaceAll(line -> inline(line.replace("`", "")));
         else if (code.getFirst().isEmpty() && code.getLast().isEmpty() && end > at) {
             code.set(0, "```" + (opening.group(2) == null ? "" : opening.group(2)));
             code.set(end - at, "```");
-        } else code.replaceAll(line -> line.isEmpty() ? "" : "`" + line + "`");
+        } else code.replaceAll(line -> line.isEmpty() ? "" : "`" + line.replace("`", "") + "`");
         plain.addAll(code);
     }
 

@@ -298,7 +298,7 @@ class LostWordsTest {
                         [10:02] <ole> the timer is broken
                         [10:03] <ida> the valve is new
                         """))
-                .contains("10:00: ida: the pump is in the cellar", "10:01: forge: ole opened request 4711");
+                .contains("ida: the pump is in the cellar", "forge: ole opened request 4711");
     }
 
     @Test

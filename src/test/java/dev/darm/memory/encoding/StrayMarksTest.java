@@ -198,6 +198,6 @@ class StrayMarksTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("[Bob Ray \u203A 10:05] Bob Ray: The oven is broken.");
+                .endsWith("[Bob Ray] Bob Ray: The oven is broken.");
     }
 }

@@ -1,0 +1,41 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Items that people type without a space behind the dash: "-The key is with Ines". They are told from the options of a program by how most of them begin. */
+final class CrampedItems {
+
+    private static final int FEWEST = 2;
+
+    /** An option has a gap or a sign behind it, or is one letter. */
+    private static final Pattern DASHED =
+            Pattern.compile("( {0,3})-(?=(?:\\p{L}[\\p{L}'\u2019]++|[AI])(?:[,:]? \\S|\\s*+$))");
+
+    /** The beginning of a sentence. */
+    private static final Pattern PROSE = Pattern.compile(
+            " {0,3}-(?:\\p{Lu}[\\p{Ll}'\u2019]*+|the|please|there|if|when|you|we|our|do|don['\u2019]t),? [\\p{Ll}\\d]");
+
+    private CrampedItems() {}
+
+    /** Puts the space into those of {@code lines} from the index {@code from} on. */
+    static void part(List<String> lines, int from) {
+        List<Integer> dashed = new ArrayList<>();
+        int prose = 0;
+        String fence = "";
+        for (int at = from; at < lines.size(); at++) {
+            String line = lines.get(at);
+            fence = BlockMarks.fenceBehind(line, fence);
+            if (!fence.isEmpty() || !DASHED.matcher(line).lookingAt()) continue;
+            dashed.add(at);
+            if (PROSE.matcher(line).lookingAt()) prose++;
+        }
+        if (prose < FEWEST || 3 * prose < dashed.size()) return;
+        for (int at : dashed) {
+            Matcher mark = DASHED.matcher(lines.get(at));
+            lines.set(at, mark.replaceFirst("$1- "));
+        }
+    }
+}
