@@ -365,7 +365,7 @@ final class ChatPassages {
         else if (!asked.isEmpty() && !asker.equals(author)) heading.add(asked);
         // without a day it is read as prose: its later sentences would lose the author, and a clock would stand before
         // the first
-        if (time.isBlank() || time.startsWith(" ")) whole = InnerPoints.joined(Texts.folded(whole));
+        if (time.isBlank() || time.startsWith(" ")) whole = author + ": " + asOneSentence(Texts.folded(said));
         else heading.add(time);
         for (Pieces.Piece piece : Pieces.of(new NoteDate(day, true).resolve(whole), line))
             passages.add(new Passage(uri, piece.line(), Headings.join(heading), piece.text(), Optional.empty()));
@@ -374,6 +374,17 @@ final class ChatPassages {
         while (question.find()) asked = question.group(1).strip();
         if (!asked.isEmpty()) questions.put(author, asked);
         asker = author;
+    }
+
+    /** Without the questions at its end, which would make all of it one; as it is where it only asks. */
+    private static String asOneSentence(String said) {
+        return Sentences.of(said).reversed().stream()
+                .filter(span -> said.charAt(span.to() - 1) != '?')
+                .findFirst()
+                .map(last -> InnerPoints.joined(said.substring(0, last.to()))
+                        .replace("? ", "\uFF1F ")
+                        .replace("! ", "\uFF01 "))
+                .orElse(said);
     }
 
     /** Whether a passage under {@code heading} is a message: its time has a clock. */

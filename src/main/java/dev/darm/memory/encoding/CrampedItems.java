@@ -14,9 +14,12 @@ final class CrampedItems {
     private static final Pattern DASHED =
             Pattern.compile("( {0,3})-(?=(?:\\p{L}[\\p{L}'\u2019]++|[AI])(?:[,:]? \\S|\\s*+$))");
 
-    /** The beginning of a sentence. */
+    /** The beginning of a sentence, but not "-Force overwrites". */
     private static final Pattern PROSE = Pattern.compile(
-            " {0,3}-(?:\\p{Lu}[\\p{Ll}'\u2019]*+|the|please|there|if|when|you|we|our|do|don['\u2019]t),? [\\p{Ll}\\d]");
+            " {0,3}-(?:\\p{Lu}[\\p{Ll}'\u2019]*+|the|please|there|if|when|you|we|our|do|don['\u2019]t),? (?!\\p{Ll}{3,30}[^s]s\\b)[\\p{Ll}\\d]");
+
+    /** Beside such a line a dash says that its line was taken out. */
+    private static final Pattern OF_A_DIFF = Pattern.compile("@@ -\\d|\\+\\p{L}");
 
     private CrampedItems() {}
 
@@ -28,6 +31,7 @@ final class CrampedItems {
         for (int at = from; at < lines.size(); at++) {
             String line = lines.get(at);
             fence = BlockMarks.fenceBehind(line, fence);
+            if (fence.isEmpty() && OF_A_DIFF.matcher(line).lookingAt()) return;
             if (!fence.isEmpty() || !DASHED.matcher(line).lookingAt()) continue;
             dashed.add(at);
             if (PROSE.matcher(line).lookingAt()) prose++;

@@ -40,10 +40,15 @@ final class MarkdownInline {
 
     private static final Pattern NUMBERED = Pattern.compile("#(?:[xX]([0-9a-fA-F]{1,5})|([0-9]{1,6}))");
 
-    /** The words of such a picture say nothing of it: the name of its file, or what an editor fills in, unless that is a word of its sentence. */
-    private static final Pattern UNNAMED = Pattern.compile(
-            "(?i)\\[(?:[^\\[\\]\\n]{1,200}\\.(?:png|jpe?g|gif|webp|svg)|alt(?:[ _-]?text)?|(?:enter )?image description(?: here)?"
-                    + "|(?:(?:pasted )?image[mn]?|img|pic(?:ture)?|photo|foto|bild|grafik|screen ?shot|bildschirmfoto|untitled)(?:[\\d _.:-]|at|[ap]m){0,40}+(?!]\\([^)\\n]{0,500}\\) (?-i:\\p{Ll})))]\\([^)\\n]{0,500}\\)");
+    /** The words of such a picture say nothing of it. */
+    private static final Pattern NAMED_AS_ITS_FILE =
+            Pattern.compile("(?i)\\[[^\\[\\]\\n]{1,200}\\.(?:png|jpe?g|gif|webp|svg)]\\([^)\\n]{0,500}\\)");
+
+    /** Nor do those that an editor fills in, unless a sentence goes on behind them. */
+    private static final Pattern UNNAMED =
+            Pattern.compile("\\[(?i:alt(?:[ _-]?text)?|(?:enter )?image description(?: here)?"
+                    + "|(?:(?:pasted )?image[mn]?|img|pic(?:ture)?|photo|foto|bild|grafik|screen ?shot|bildschirmfoto|untitled)(?:[\\d _.:-]|at|[ap]m){0,40}+)"
+                    + "]\\([^)\\n]{0,500}\\)(?![.,;]| \\p{Ll})");
 
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
 
@@ -150,8 +155,8 @@ final class MarkdownInline {
     }
 
     private int image(int at) {
-        Matcher unnamed = UNNAMED.matcher(text).region(at, text.length());
-        if (unnamed.lookingAt()) return unnamed.end();
+        Matcher unnamed = NAMED_AS_ITS_FILE.matcher(text).region(at, text.length());
+        if (unnamed.lookingAt() || unnamed.usePattern(UNNAMED).lookingAt()) return unnamed.end();
         int end = text.startsWith("[[", at) ? text.indexOf("]]", at, Math.min(text.length(), at + LONGEST_SPAN)) : -1;
         return end > 0 && FILE.matcher(target(text.substring(at + 2, end))).matches()
                 ? end + 2

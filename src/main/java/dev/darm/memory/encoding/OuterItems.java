@@ -24,8 +24,8 @@ final class OuterItems {
                     + "|myth|wrong|false|bad|good|old|new|former|previous|current|before|after|pro|con|\\p{L}+[^e\\W]ed)s?\\b");
 
     /** The name does not reach beyond a sentence that turns to something else. */
-    private static final Pattern TURNS =
-            Pattern.compile("(?:But|However|Instead|Actually|Otherwise|Now|In fact|Unlike)\\b");
+    private static final Pattern TURNS = Pattern.compile(
+            "(?:But|However|Instead|Actually|Otherwise|Now|In fact|Unlike|Others?)\\b|(?:On|In|For|With|Under) (?:\\p{Lu}|\\p{Ll}\\p{Lu})");
 
     private static final Pattern GOES_ON = Pattern.compile("[^:=]{1,60} (?:is|are|include|includes):");
 

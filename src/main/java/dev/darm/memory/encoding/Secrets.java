@@ -11,7 +11,8 @@ public final class Secrets {
 
     private static final Pattern HUMP = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
     private static final Pattern NAME = Pattern.compile(
-            "(?i)(?:^|[_-])(?:pass|pw)$|requirepass|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|mnemonic|authorization|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
+            "(?<!PUBLIC|PRIMARY|FOREIGN|PARTITION|SORT|CACHE|HOT)_KEY$|(?:^|_)(?:AUTH|WEBHOOK|SALT|DSN)$|"
+                    + "(?i)(?:^|[_-])(?:pass|pw)$|requirepass|passw(?:or)?[dt]|(?<![a-z])(?:pwd|psk|totp|passphrase|mnemonic|authorization|secrets?|credentials?|token|(?:api|private|access|client|ssh|auth)[ _-]?keys?)(?![a-z])");
 
     private static final Pattern ASSIGNED =
             Pattern.compile("(?<![\\w-])([\\w-]{1,80}+)=(\"[^\"\\n]{1,300}+\"|'[^'\\n]{1,300}+'|[^\\s,&;?]++)");

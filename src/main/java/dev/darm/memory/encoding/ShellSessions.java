@@ -12,10 +12,10 @@ final class ShellSessions {
 
     /** Programs whose names begin no sentence. */
     private static final Pattern AS_ROOT = Pattern.compile(
-            "# (?:\\.?/[\\w./-]++|apt-get|apt|cat|chmod|chown|cp|dd|dnf|dpkg|echo|expr|grep|ifconfig|iptables|journalctl|ls|lsblk|mkdir|mkfs[.\\w]*+|modprobe|mv|nano|pacman|rm|sed"
-                    + "|systemctl|umount|useradd|usermod|vi|vim|yum|zfs|zpool) (?!(?:is|are|was|will|does|must|can|should|has)\\b)\\S");
+            "# (?:(?:\\.|/[\\w/]{0,40}bin)/[\\w.-]++|apt-get|apt|cat|chmod|chown|cp|dd|dnf|dpkg|echo|expr|grep|ifconfig|iptables|journalctl|ls|lsblk|mkdir|mkfs[.\\w]*+|modprobe|mv|nano|pacman|rm|sed"
+                    + "|systemctl|umount|useradd|usermod|vi|vim|yum|zfs|zpool) (?!(?:is|are|was|will|does|must|can|should|has|the|an?|on|for|it|settings) )\\S");
 
-    private static final Pattern SHOWN = Pattern.compile("\\$ (?:sudo )?cat (?<file>[\\w~./-]{1,80})\\s*+");
+    private static final Pattern SHOWN = Pattern.compile("[$#] (?:sudo )?cat (?<file>[\\w~./-]{1,80})\\s*+");
     private static final Pattern SETTING = Pattern.compile("\\s*+(?:[#;].*+|\\[[^]]{1,80}]|[\\w.-]{1,80} ?=.*+)?");
 
     /** A caret points to what stands above it. */
@@ -42,19 +42,24 @@ final class ShellSessions {
         }
     }
 
-    /** The sign is a prompt where half of its lines are surely commands, and no other line is one: a comment would be followed by what it explains. */
+    /** The sign is a prompt where half of its lines are surely commands, and the other lines are what these print; else they are comments, or switched off. */
     private static void promptsOfRoot(List<String> code) {
         List<String> signed =
                 code.stream().filter(line -> line.startsWith("# ")).toList();
         List<String> printed =
                 code.stream().filter(line -> !line.startsWith("#")).toList();
-        if (!code.getFirst().startsWith("# ")
+        if (signed.size() < 2
+                || !code.getFirst().startsWith("# ")
                 || 2 * signed.stream().filter(ShellSessions::isOfRoot).count() < signed.size()
                 || signed.stream().anyMatch(line -> line.length() < 3 || Character.isUpperCase(line.charAt(2)))
-                || printed.stream().anyMatch(line -> ClaimExtractor.isForAShell("", line) || isOfRoot("# " + line))
-                // settings would be left out, as all that commands print
-                || signed.size() > 1 && printed.stream().anyMatch(line -> line.indexOf('=') > 0)) return;
+                || printed.stream().allMatch(String::isBlank)
+                || printed.stream().anyMatch(ShellSessions::isNoOutput)) return;
         code.replaceAll(line -> line.startsWith("# ") ? "$" + line.substring(1) : line);
+    }
+
+    /** Settings would be left out, as all that commands print. */
+    private static boolean isNoOutput(String line) {
+        return ClaimExtractor.isForAShell("", line) || isOfRoot("# " + line) || line.indexOf('=') > 0;
     }
 
     private static boolean isOfRoot(String line) {
@@ -77,12 +82,16 @@ final class ShellSessions {
     private static boolean remark(List<String> lines, int open, int at) {
         Matcher remark = REMARK.matcher(lines.get(at));
         if (!remark.matches() || at + 1 < lines.size() && !lines.get(at + 1).isBlank()) return false;
+        int before = open == 0 ? 0 : BlockMarks.beforeBlank(lines, open);
         String words = Texts.withoutClosing(remark.group("words"), ".: ");
-        boolean free = open == 0
-                || lines.get(open - 1).isBlank()
-                || BlockMarks.heading(lines.get(open - 1)).isPresent();
-        lines.set(at, words + (free ? ":" : "."));
-        if (free) Collections.rotate(lines.subList(open, at + 1), 1);
+        String lead = lines.get(before).stripTrailing();
+        if (lead.endsWith(":")) {
+            lines.set(before, Texts.withoutClosing(lead, ":") + " (" + words + "):");
+            lines.set(at, "");
+        } else {
+            lines.set(at, words + ":");
+            Collections.rotate(lines.subList(open, at + 1), 1);
+        }
         return true;
     }
 }

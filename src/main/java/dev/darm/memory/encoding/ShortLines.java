@@ -118,7 +118,9 @@ final class ShortLines {
                         || BlockMarks.listMark(lines.get(next)) > 0
                                 && (BlockMarks.listMark(line) == 0
                                         || BlockMarks.indent(lines.get(next)) > BlockMarks.indent(line)));
-        return !leads && Assertion.states(MarkdownInline.plain(line.substring(BlockMarks.listMark(line), colon)) + ".");
+        String words = MarkdownInline.plain(line.substring(BlockMarks.listMark(line), colon));
+        // "The code is:" says nothing without its picture
+        return !leads && Assertion.states(words + ".") && !Assertion.verb(words.substring(words.lastIndexOf(' ') + 1));
     }
 
     /** Whether words end without a mark, as "Test the connection" does above its command. */

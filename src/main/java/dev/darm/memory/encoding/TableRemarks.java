@@ -25,9 +25,10 @@ final class TableRemarks {
             if (cells.isEmpty()) continue;
             String words = cells.getFirst();
             boolean across = cells.stream().allMatch(words::equals);
-            // below "Myth" or "Task" it is no fact by itself
+            // below "Myth" or "Task", and beside an empty "Done", it is no fact by itself
             String head = heads.isEmpty() ? "" : heads.getFirst();
-            boolean alone = cells.stream().skip(1).allMatch(String::isEmpty);
+            boolean alone = (!head.isEmpty() || heads.stream().allMatch(String::isEmpty))
+                    && cells.stream().skip(1).allMatch(String::isEmpty);
             if (!across && !alone || !isASentence(words)) continue;
             if (across) lines[at] = TableLines.row(List.of(words));
             String said = across || head.isEmpty() ? words : head + ": " + InnerPoints.joined(words);

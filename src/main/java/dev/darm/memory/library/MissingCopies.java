@@ -132,11 +132,11 @@ final class MissingCopies {
             BiPredicate<Hash, Version> matter,
             Instant now,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (!mayLack || !countFrom.isOver(now)) return;
         versions.doubtful()
                 .values()
                 .removeIf(version -> hasEnough(version, heads, inReach)
                         && (heads.size() <= 1 || version.copies().size() > 1));
-        if (!mayLack || !countFrom.isOver(now)) return;
         // a fleet of one head is to keep one copy
         List<Map.Entry<Hash, Version>> alone = versions.doubtful().entrySet().stream()
                 .filter(one -> heads.size() > 1

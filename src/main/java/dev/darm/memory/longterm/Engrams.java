@@ -227,17 +227,22 @@ final class Engrams {
     SortedMap<Hash, LongTermEntry> from(String uri) {
         SortedMap<Hash, LongTermEntry> found = new TreeMap<>();
         for (Hash claimId : claimsByDocument.getOrDefault(uri, List.of()))
-            byClaim(claimId)
-                    .filter(entry -> entry.standing() != Standing.WITHDRAWN
-                            && SourceRef.uris(entry.sources()).contains(uri))
-                    .ifPresent(entry -> found.put(claimId, entry));
+            byClaim(claimId).filter(entry -> restsOn(entry, uri)).ifPresent(entry -> found.put(claimId, entry));
         return found;
+    }
+
+    private static boolean restsOn(LongTermEntry entry, String uri) {
+        return entry.standing() != Standing.WITHDRAWN
+                && entry.sources().stream().anyMatch(source -> source.uri().equals(uri));
     }
 
     /** The documents on which entries rest, in order: at most {@code most}, next after {@code uri}. */
     List<String> sourcesAfter(String uri, int most) {
-        return claimsByDocument.tailMap(uri, false).keySet().stream()
-                .filter(document -> !from(document).isEmpty())
+        return claimsByDocument.tailMap(uri, false).entrySet().stream()
+                .filter(document -> document.getValue().stream()
+                        .flatMap(claimId -> byClaim(claimId).stream())
+                        .anyMatch(entry -> restsOn(entry, document.getKey())))
+                .map(Map.Entry::getKey)
                 .limit(most)
                 .toList();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Layouts of notes on a house, settings of devices and copies of a terminal that lost words, or gave false ones. */
@@ -81,11 +82,11 @@ class HouseNotesTest {
         assertThat(
                         read(
                                 "chat.txt",
-                                "00:01:10\tInes Roth:\tThe hall is booked for May\n00:02:15\tTom:\tReplying to \"The hall is...\"\n\nGood. The chairs are mine\n"
+                                "00:01:10\tInes Roth:\tThe hall is booked for May\n00:02:15\tTom:\tReplying to \"The hall is...\"\n\nThe van is free. The chairs are mine. Any objections?\n"
                                         + "00:02:40\tInes Roth:\tReacted to \"I can bring the...\" with +\n00:03:20\tInes Roth:\tThe rent is 40 euros\n"))
                 .containsExactly(
                         "Ines Roth: The hall is booked for May",
-                        "Tom: Good\u2024 The chairs are mine",
+                        "Tom: The van is free\u2024 The chairs are mine.",
                         "Ines Roth: The rent is 40 euros");
     }
 
@@ -133,5 +134,26 @@ class HouseNotesTest {
                                 "a.md",
                                 "# Lamp\n\n```\nlampctl --red\n```\n^ night light\n\n```\nlampctl --white\n```\n^ reading light"))
                 .containsExactly("night light: lampctl --red", "reading light: lampctl --white");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', textBlock = """
+            ```sh\\n# rm -r /srv/a\\n# rm -r /srv/b\\n# rm -r /srv/c\\n# rm -r /srv/d\\n``` @ rm -r
+            ```\\n$ cat .env\\nPORT=80\\nMAIL=off\\nAPP_KEY=tulip9\\nAUTH=ines:tulip9\\n``` @ tulip9
+            | | True | False |\\n|-|-|-|\\n| The moon is larger than the earth. | | | @ moon
+            The code of the door is: ![image](a.png) @ door is.
+            """)
+    void whatIsSwitchedOffSecretOrOpenIsNoClaim(String text, String never) {
+        assertThat(read("a.md", "# Notes\n\n" + text.replace("\\n", "\n"))).noneMatch(claim -> claim.contains(never));
+    }
+
+    @Test
+    void theNameOfAFileAboveItsSettingsIsNoCommandAndADiffNoList() {
+        assertThat(read(
+                        "a.md",
+                        "# Router\n\n```\n# /etc/fan.conf on the router\nlow = 40\nhigh = 70\nstep = 5\nwait = 9\n```"))
+                .anyMatch(claim -> claim.contains("high"));
+        assertThat(read("a.txt", "-The port is 80.\n+The port is 81.\n\n-The fan is on.\n+The fan is off.\n"))
+                .doesNotContain("The port is 80.");
     }
 }
