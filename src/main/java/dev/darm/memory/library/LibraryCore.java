@@ -75,7 +75,7 @@ public final class LibraryCore {
     /** How long the heads and who is in reach must not have changed before missing copies are made. */
     static final Duration CALM = Duration.ofSeconds(30);
 
-    /** Copies asked for at one review. */
+    /** Copies that are asked for and not confirmed yet. */
     static final int COPIES_AT_ONCE = 16;
 
     private final String self;
@@ -343,6 +343,7 @@ public final class LibraryCore {
         if (version.copies().add(kept.by()) && !version.custodians().contains(kept.by()))
             out.persist(new LibraryEvent.Replicated(kept.content(), kept.by()));
         acknowledge(kept.content(), 2, out);
+        missing.confirmed(kept.content(), out);
     }
 
     private void onWant(

@@ -7,6 +7,7 @@ import dev.darm.world.Deadline;
 import dev.darm.world.Effects;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -27,11 +28,21 @@ final class MissingCopies {
     /** So long after the start the first calm is waited for at most. Chosen. */
     private static final Duration SETTLES_WITHIN = Duration.ofMinutes(5);
 
+    /** So many copies are made between two reviews at most. Chosen. */
+    private static final int MOST_PLANNED = 2_000;
+
+    private record Planned(Hash content, String keeper, Copy copy) {}
+
     private final String self;
     private final KeptVersions versions;
     private final SparingNodes sparing;
     private final Studies studies;
     private final Predicate<Hash> studied;
+
+    /** The copies that wait for the answer to one of those that were {@link #asked} for. */
+    private final ArrayDeque<Planned> planned = new ArrayDeque<>();
+
+    private final Set<Hash> asked = new HashSet<>();
 
     private boolean mayLack;
 
@@ -74,6 +85,7 @@ final class MissingCopies {
         else if (settled.equals(Deadline.NEVER)) settled = Deadline.after(now, SETTLES_WITHIN);
         mayLack = true;
         versions.doubtAll();
+        planned.clear();
         calmFrom = Deadline.after(now, LibraryCore.CALM);
         countFrom = Deadline.after(now, LibraryCore.PATIENCE);
         attempts = 0;
@@ -87,6 +99,7 @@ final class MissingCopies {
     /** A battery got low or full, so the copies that lacked may be another's turn now. */
     void powerChanged() {
         mayLack |= lacked;
+        planned.clear();
     }
 
     boolean mayLack() {
@@ -184,12 +197,14 @@ final class MissingCopies {
         return new Copy(new Place(version.record(), -1), List.copyOf(custodians), version.at());
     }
 
-    /** Asks heads to keep what too few of them do, a part at a time, and the next one where one does not answer. */
+    /** Asks heads to keep what too few of them do, as fast as they confirm it, and the next one where one does not answer. */
     private void make(
             SortedSet<String> heads,
             SortedSet<String> inReach,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        int asked = 0;
+        planned.clear();
+        asked.clear();
+        int most = sparing.has(self) ? LibraryCore.COPIES_AT_ONCE : MOST_PLANNED;
         boolean waits = false;
         lacked = false;
         for (Map.Entry<Hash, Version> each : versions.doubtful().entrySet()) {
@@ -210,12 +225,26 @@ final class MissingCopies {
                     continue;
                 }
             }
-            if (asked++ == LibraryCore.COPIES_AT_ONCE) break;
+            if (planned.size() == most) break;
             if (!custodians.contains(next.get())) custodians.add(next.get());
-            out.send(next.get(), copyOf(version, custodians));
+            planned.add(new Planned(each.getKey(), next.get(), copyOf(version, custodians)));
         }
-        mayLack = asked > 0 || waits;
+        mayLack = !planned.isEmpty() || waits;
         attempts++;
+        askNext(out);
+    }
+
+    /** Another node keeps {@code content} now; if that was asked for, the next copy is. */
+    void confirmed(Hash content, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        if (asked.remove(content)) askNext(out);
+    }
+
+    private void askNext(Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        while (asked.size() < LibraryCore.COPIES_AT_ONCE && !planned.isEmpty()) {
+            Planned next = planned.remove();
+            asked.add(next.content());
+            out.send(next.keeper(), next.copy());
+        }
     }
 
     /** The head to keep the version too, if this node is the one to see to it, and there is one. */

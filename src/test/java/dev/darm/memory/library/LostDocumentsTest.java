@@ -40,6 +40,23 @@ class LostDocumentsTest {
     }
 
     @Test
+    void copiesAreMadeAsFastAsTheyAreConfirmedAndFewWhileNoneIs() {
+        LibraryFleet fleet = new LibraryFleet("a", "b");
+        for (int i = 0; i < 200; i++) fleet.feed("a", document("doc-" + i, "text " + i));
+        wipe(fleet, "b");
+        fleet.told.clear();
+        fleet.now = fleet.now.plus(LibraryCore.CALM);
+
+        fleet.silent.add("b");
+        review(fleet);
+        assertThat(fleet.told).containsEntry("b", LibraryCore.COPIES_AT_ONCE);
+
+        fleet.silent.clear();
+        review(fleet);
+        assertThat(fleet.node("b").log).hasSize(200);
+    }
+
+    @Test
     void theLastCopyIsCopiedThoughItNeverGetsCalmAndIsStillStudiedOnce() {
         LibraryFleet fleet = new LibraryFleet("a", "b", "c");
         Document document = document("doc", "one");
