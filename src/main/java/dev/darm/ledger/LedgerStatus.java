@@ -61,6 +61,16 @@ public record LedgerStatus(
         return 0;
     }
 
+    /** Whether enough other validators have told their height for {@link #heightElsewhere} to be known, or as many as there are, or as {@code others} run. */
+    public boolean hasHeardHeights(int others) {
+        List<Seat> rest =
+                validators.stream().filter(seat -> !seat.name().equals(node)).toList();
+        List<Seat> told = rest.stream().filter(seat -> seat.height() >= 0).toList();
+        return told.size() >= Math.min(others, rest.size())
+                || 3 * told.stream().mapToLong(Seat::power).sum()
+                        > validators.stream().mapToLong(Seat::power).sum();
+    }
+
     /** The power of the validators that are connected. */
     public long powerInReach() {
         return validators.stream()

@@ -123,11 +123,8 @@ public final class CommandSilence {
 
     private void begin() {
         long now = nanos.getAsLong();
-        if (requests++ == 0 && now - lastAnswer > PAUSE.toNanos()) {
-            waitBegan = now;
-            // a slow start is part of the first silence
-            if (begun) lastPrinted = now;
-        }
+        // a slow start is part of the first silence
+        if (requests++ == 0 && begun && now - lastAnswer > PAUSE.toNanos()) waitBegan = lastPrinted = now;
         begun = true;
         starting = false;
         notifyAll();

@@ -45,7 +45,7 @@ public final class Learning {
     private Learning() {}
 
     private static String closed(String words) {
-        return words.isEmpty() || words.endsWith(".") ? words : words + ".";
+        return words.isEmpty() || words.endsWith(".") || words.endsWith("?") ? words : words + ".";
     }
 
     static LearningView view(Backlog.Waiting waiting) {

@@ -56,6 +56,9 @@ public final class NodeParts {
     /** Busy parts answer late. Nothing is lost by it, so it is no trouble before this is over. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /** So long a node that has joined waits at most to hear how far the chains of the others reach. Chosen. */
+    private static final Duration HEARING = Duration.ofSeconds(20);
+
     /** No question is answered without these. */
     private static final Set<Part> NEEDED = Set.of(Part.LONG_TERM, Part.RECALL);
 
@@ -69,6 +72,9 @@ public final class NodeParts {
     private final long startedNanos;
     private volatile boolean wasReady;
     private volatile boolean wasCaughtUp;
+
+    /** The uptime at the first look that found the node a member. */
+    private volatile @Nullable Duration upSince;
 
     /**
      * Those who are asked.
@@ -94,11 +100,13 @@ public final class NodeParts {
      *
      * @param membership the status of this node in its cluster
      * @param starting whether the node has not {@linkplain NodeParts#wasCaughtUp caught up} since its start
+     * @param awaited how many other members may still tell the height of their chain; 0 once the node has caught up, or has waited long enough
      * @param trouble the trouble, in words, of each part that does not answer or is of no use yet
      */
     record Look(
             MemberStatus membership,
             boolean starting,
+            int awaited,
             Optional<String> standstill,
             Map<Part, String> trouble,
             Optional<LedgerStatus> ledger,
@@ -136,6 +144,9 @@ public final class NodeParts {
                             || chain.height() == 0 && chain.heightElsewhere() > 0)
                     .ifPresent(chain -> reasons.add("the chain has %d of the %d blocks that others have"
                             .formatted(chain.height(), chain.heightElsewhere())));
+            // an empty disk looks like an empty chain
+            if (ledger.filter(chain -> !chain.hasHeardHeights(awaited)).isPresent())
+                reasons.add("it has not heard yet how many blocks the others have");
             return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", reasons));
         }
 
@@ -219,12 +230,25 @@ public final class NodeParts {
                         (remembered, recalled) -> new Look(
                                 Cluster.get(system).selfMember().status(),
                                 !wasCaughtUp,
+                                awaited(),
                                 standstill(),
                                 round.trouble(),
                                 status,
                                 remembered,
                                 recalled)))
                 .thenApply(this::measureNode);
+    }
+
+    private int awaited() {
+        Cluster cluster = Cluster.get(system);
+        if (wasCaughtUp || !cluster.selfMember().status().equals(MemberStatus.up())) return 0;
+        Duration since = Objects.requireNonNullElseGet(upSince, this::uptime);
+        upSince = since;
+        return uptime().minus(since).compareTo(HEARING) >= 0
+                ? 0
+                : cluster.state().members().size()
+                        - cluster.state().unreachable().size()
+                        - 1;
     }
 
     private Look measureNode(Look look) {

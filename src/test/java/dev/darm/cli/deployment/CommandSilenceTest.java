@@ -67,7 +67,7 @@ class CommandSilenceTest {
         CompletableFuture<String> _ = request();
         pass(4);
 
-        assertThat(silence.due()).contains("Still at it, 4 s …");
+        assertThat(silence.due()).contains("Still at it, 9 s …");
     }
 
     @Test

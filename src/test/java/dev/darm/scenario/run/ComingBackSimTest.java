@@ -76,6 +76,28 @@ class ComingBackSimTest {
     }
 
     @Test
+    void aNodeThatLostItsDiskIsNotReadyBeforeItHasTheChain() {
+        FourNodes.run("far-apart.conf", fleet -> {
+            for (String name : NAMES) {
+                tell(fleet, "n1", name + " plays the oboe.");
+                pass(fleet, 4);
+            }
+
+            for (String node : List.of("n1", "n2", "n3")) {
+                comeBackEmpty(fleet, node);
+                StatusView status;
+                do {
+                    long soon = fleet.engine().now() + Duration.ofMillis(50).toNanos();
+                    fleet.engine().runUntil(() -> false, soon);
+                    status = PortCalls.of(fleet, fleet.node(node), GatewayPort::status);
+                } while (!status.ready());
+                assertThat(status.height()).as(node).isPositive();
+                pass(fleet, 10);
+            }
+        });
+    }
+
+    @Test
     void anAppendThatANodeCannotWriteInTimeAfterItsStartIsRefusedAndNotWrittenLater() {
         FourNodes.run(fleet -> {
             Supplier<Boolean> append = () -> PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
