@@ -66,6 +66,8 @@ public record LedgerStatus(
         List<Seat> rest =
                 validators.stream().filter(seat -> !seat.name().equals(node)).toList();
         List<Seat> told = rest.stream().filter(seat -> seat.height() >= 0).toList();
+        // one alone is not believed, but neither is an empty chain beside it
+        if (others > 0 && height == 0 && told.stream().anyMatch(seat -> seat.height() > 0)) return false;
         return told.size() >= Math.min(others, rest.size())
                 || 3 * told.stream().mapToLong(Seat::power).sum()
                         > validators.stream().mapToLong(Seat::power).sum();
