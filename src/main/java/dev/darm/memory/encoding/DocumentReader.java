@@ -128,7 +128,7 @@ public final class DocumentReader {
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, LATEX -> {
                 List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
-                List<Passage> passages = MarkdownPassages.of(uri, markdown);
+                List<Passage> passages = Transcript.read(markdown, all -> MarkdownPassages.of(uri, all));
                 // what is typeset has no breaks but those that its commands make
                 boolean typeset = found == Format.LATEX || found == Format.ASCIIDOC;
                 yield prose(uri, typeset ? passages : NoteLines.apart(passages), markdown, time);
@@ -137,7 +137,9 @@ public final class DocumentReader {
             case TEXT ->
                 prose(
                         uri,
-                        ChatPassages.is(lines) ? ChatPassages.of(uri, lines) : PlainPassages.of(uri, lines),
+                        ChatPassages.is(lines)
+                                ? ChatPassages.of(uri, lines)
+                                : Transcript.read(lines, all -> PlainPassages.of(uri, all)),
                         lines,
                         time);
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class HtmlBlocks {
 
     private static final Pattern TAG = Pattern.compile(
-            "(?i)<(/?)(div|section|article|main|aside|header|footer|center|p|ul|ol|li|h[1-6])(?:\\s[^<>]{0,500})?>");
+            "(?i)<(/?)(div|section|article|main|aside|header|footer|center|details|summary|p|ul|ol|li|h[1-6])(?:\\s[^<>]{0,500})?>");
 
     private static final Pattern HEADING_END = Pattern.compile("(?i)</h[1-6]>");
 

@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -12,7 +13,15 @@ final class MarkdownLines {
     /** Characters of code within a line that are looked at, on each side of a mark. */
     private static final int LONGEST_SPAN = 200;
 
-    private static final Pattern FOOTNOTE = Pattern.compile("^ {0,3}\\[\\^[^]]{1,100}]:\\s*");
+    /** The kinds of call-outs whose title may be a fact; that of a question or a failure tells of a case. */
+    private static final Pattern TELLS = Pattern.compile(
+            "(?i)[\\s>]*+(?:\\[!|!!! |:{3,} ?)(?:note|info|tip|hint|warning|caution|danger|important|attention|todo)\\b");
+
+    /** A title that asks, or names something by a clause. */
+    private static final Pattern NO_FACT = Pattern.compile(
+            "(?i)^(?:wh\\w{1,3}|how|if|about|for|on|before|after|to)\\b|^\\S++ (?:\\S++ )?(?:that|who|which)\\b");
+
+    private static final Pattern GOES_ON = Pattern.compile("> ?\\p{Ll}++ ");
 
     /** The rule of a table as Emacs draws it. */
     private static final Pattern CROSSED_RULE = Pattern.compile("\\s*+\\|[-:]++\\+[-+|:]++\\s*+");
@@ -46,10 +55,21 @@ final class MarkdownLines {
     private MarkdownLines() {}
 
     /**
-     * Without comments, what is {@link StruckOut}, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
+     * Without HTML, comments, what is {@link StruckOut}, quote marks, link definitions and the marks of manuals, line by line, so that numbers hold; code stays as it is. The titles of call-outs
      * go to {@code callOuts}.
      */
     static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
+        TreeMap<Integer, String> toggles = new TreeMap<>(Map.of(-1, ""));
+        List<String> lines = withoutMarks(HtmlBlocks.plain(HtmlTables.plain(Toggles.plain(source, toggles))), callOuts);
+        // behind a call-out the title of the toggle around it holds again
+        callOuts.replaceAll(
+                (at, title) -> title.isBlank() ? toggles.floorEntry(at).getValue() : title);
+        toggles.forEach(callOuts::putIfAbsent);
+        Footnotes.place(lines);
+        return lines;
+    }
+
+    private static List<String> withoutMarks(List<String> source, TreeMap<Integer, String> callOuts) {
         List<String> lines = new ArrayList<>(source.size());
         String fence = "";
         boolean comment = false;
@@ -75,12 +95,13 @@ final class MarkdownLines {
             inset = depth;
             String raw = depth == 0 ? written : BlockMarks.outdented(written, depth * MarkdownPassages.INSET);
             String line = raw;
+            String next = lines.size() + 1 < source.size() ? source.get(lines.size() + 1) : "";
             if (fence.isEmpty()) {
                 Optional<ManualMarks.Mark> mark = comment ? Optional.empty() : ManualMarks.of(line);
                 if (mark.isPresent()) {
                     callOuts.put(lines.size(), MarkdownInline.plain(mark.get().title()));
                     if (mark.get().indented()) inset++;
-                    line = "";
+                    line = said(line, mark.get().title(), "");
                 }
                 line = BlockMarks.unquoted(line);
                 boolean quoted = line.length() < raw.length();
@@ -88,7 +109,7 @@ final class MarkdownLines {
                 if (callOut.isPresent()) {
                     callOuts.put(
                             lines.size(), MarkdownInline.plain(callOut.get().title()));
-                    line = "";
+                    line = said(line, callOut.get().title(), next);
                 } else if (calledOut && !quoted) {
                     callOuts.put(lines.size(), "");
                 }
@@ -103,7 +124,7 @@ final class MarkdownLines {
             } else {
                 StringBuilder kept = new StringBuilder();
                 comment = withoutComments(line, comment, kept);
-                struck.read(kept.toString(), lines.size() + 1 < source.size() ? source.get(lines.size() + 1) : "");
+                struck.read(kept.toString(), next);
                 line = BlockMarks.reference(kept.toString())
                                 || TITLE_OF_THE_PAGE.matcher(kept).matches()
                         ? ""
@@ -114,9 +135,44 @@ final class MarkdownLines {
         return lines;
     }
 
+    /** The {@code title} of the call-out on {@code line} as a sentence, where it says something itself: "The lift is out of order"; as it is where the {@code next} line goes on with it; else nothing. */
+    private static String said(String line, String title, String next) {
+        if (GOES_ON.matcher(next).lookingAt()
+                && !Assertion.closed(title)
+                && TELLS.matcher(line).lookingAt()) return title;
+        String words = MarkdownInline.plain(title).strip();
+        if (!TELLS.matcher(line).lookingAt()
+                || words.endsWith("?")
+                || words.endsWith(":")
+                || NO_FACT.matcher(words).find()
+                || !Assertion.states(words)) return "";
+        if (Assertion.closed(words)) return title;
+        boolean fact = BlockMarks.keyValue(words) && Assertion.digit(words)
+                || Assertion.words(words).size() > 3
+                        && Assertion.words(words).stream()
+                                .skip(1)
+                                .anyMatch(word -> Assertion.verb(word) && !word.endsWith("ing"));
+        return fact ? title + "." : "";
+    }
+
     private static boolean hasOneMark(String line) {
         int first = line.indexOf(HIDING);
         return first >= 0 && first == line.lastIndexOf(HIDING);
+    }
+
+    /** {@code lines} without their comments of HTML. */
+    static List<String> uncommented(List<String> lines) {
+        List<String> plain = new ArrayList<>(lines.size());
+        String fence = "";
+        boolean comment = false;
+        for (String line : lines) {
+            if (!comment) fence = BlockMarks.fenceBehind(line, fence);
+            StringBuilder kept = new StringBuilder();
+            boolean asItIs = !fence.isEmpty() || !comment && !line.contains("<!--");
+            if (!asItIs) comment = withoutComments(line, comment, kept);
+            plain.add(asItIs ? line : kept.toString());
+        }
+        return plain;
     }
 
     /** Appends what of {@code line} is no comment to {@code kept}; returns whether a comment is open at its end. */
@@ -153,6 +209,6 @@ final class MarkdownLines {
         text = NUMBER_SIGN.matcher(text).replaceFirst("$1 number:");
         text = CRAMPED_HEADING.matcher(text).replaceFirst("$1 ");
         if (text.stripLeading().startsWith("<li>")) text = "- " + text.stripLeading();
-        return NoteMarks.plain(FOOTNOTE.matcher(text).replaceFirst(""));
+        return NoteMarks.plain(text);
     }
 }

@@ -104,7 +104,7 @@ final class MarkdownPassages {
 
     static List<Passage> of(String uri, List<String> source) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
-        List<String> lines = MarkdownLines.stripped(HtmlBlocks.plain(HtmlTables.plain(source)), callOuts);
+        List<String> lines = MarkdownLines.stripped(source, callOuts);
         SecretsInCode.withhold(lines);
         Preamble.lift(lines);
         NoteFacts front = NoteFacts.of(lines);

@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The notes of Emacs's Org mode as Markdown, line by line, so that numbers hold: headlines, tasks, lists, tables, code and links. Drawers and comments are left out. */
+/** The notes of Emacs's Org mode as Markdown, line by line, so that numbers hold: headlines, tasks, lists, tables, code and links. Comments, and the drawers and properties that Emacs keeps for itself, are left out. */
 final class OrgMode {
 
     /** A longer line is taken as it is. */
@@ -18,6 +18,15 @@ final class OrgMode {
             "(\\*++) ++(?:(TO[D]O|NEXT|DOING|WAITING|DONE|CANCELL?ED) ++)?(?:\\[#\\w] ++)?(.*?)(?:\\s:[\\w@#%:]+:)?");
     private static final Pattern KEYWORD = Pattern.compile("#\\+(\\w+):?\\s*+(.*)");
     private static final Pattern DRAWER = Pattern.compile(":[\\w-]+:");
+    private static final Pattern OWN_DRAWER =
+            Pattern.compile("(?i):(?:logbook|private|hidden|secrets?|clock|results|toc|contents|\\w*cache\\w*):");
+
+    /** A property that its author has named, and not Emacs. */
+    private static final Pattern PROPERTY = Pattern.compile(
+            "(?i):(?!(?:id|custom_id|created|modified|added|category|ordered|style|visibility|columns|toc|dir|unnumbered|effort|logging|trigger|blocker|noblocking|last_repeat|cookie_data"
+                    + "|repeat_to_state|[mc]time|alt_title|clock_\\w+|header-args\\S*|(?:export|archive|roam|html|latex|beamer|attach|anki|drill|fc|org|noter|crypt)\\w*|\\w+_all):)(\\p{L}[\\w-]{0,40}):\\s++(\\S.*)");
+
+    private static final Pattern FOOTNOTE = Pattern.compile("\\[fn:([\\w-]{1,40})]");
     private static final Pattern PLANNING = Pattern.compile("(SCHEDULED|DEADLINE|CLOSED): [<\\[]([^>\\]]{1,60})[>\\]]");
     private static final Pattern RULE = Pattern.compile("\\|-[-+|]*");
     private static final Pattern TERM = Pattern.compile("^(\\s*+[-+] .{1,200}?) ::(?= |$)");
@@ -61,12 +70,35 @@ final class OrgMode {
         if (line.length() > LONGEST_LINE) plain.add(text);
         else if (headline.matches()) headline(at, headline);
         else if (keyword.matches()) keyword(at, keyword.group(1).toLowerCase(Locale.ROOT), keyword.group(2));
-        else if (DRAWER.matcher(text).matches()) leaveOut(endOf(at, ":end:"));
+        else if (DRAWER.matcher(text).matches()) plain.addAll(drawer(at));
         else if (text.startsWith("|")) table(at);
         else if (text.isEmpty() || text.equals("#") || text.startsWith("# ")) plain.add("");
         else if (text.equals(":") || text.startsWith(": "))
             plain.add("`" + text.substring(1).strip().replace('`', '\'') + "`");
-        else plain.add(text(line));
+        else plain.add(footnotes(text(line)));
+    }
+
+    private static String footnotes(String line) {
+        return FOOTNOTE.matcher(line).replaceAll(mark -> mark.start() == 0 ? "[^$1]:" : "[^$1]");
+    }
+
+    /** The lines of the drawer that begins at {@code at}; of one with prose only the first, for the others are read as any. */
+    private List<String> drawer(int at) {
+        String name = lines.get(at).strip();
+        if (!name.equalsIgnoreCase(":properties:") && !OWN_DRAWER.matcher(name).matches()) return List.of("");
+        return lines.subList(at, Math.min(lines.size(), endOf(at, ":end:") + 1)).stream()
+                .map(line -> PROPERTY.matcher(line.strip()))
+                .map(property -> property.matches() && !Secrets.isName(property.group(1))
+                        ? "- " + property.group(1).toLowerCase(Locale.ROOT).replace('_', ' ') + ": "
+                                + inline(property.group(2))
+                        : "")
+                .toList();
+    }
+
+    private boolean isSilentDrawer(int at) {
+        if (!DRAWER.matcher(lines.get(at).strip()).matches()) return false;
+        List<String> read = drawer(at);
+        return read.size() > 1 && read.stream().allMatch(String::isEmpty);
     }
 
     /** One with nothing below it is an item: so tasks and outlines are written. */
@@ -83,8 +115,7 @@ final class OrgMode {
                     .forEach(day ->
                             title.append(" (%s %s)".formatted(day.group(1).toLowerCase(Locale.ROOT), day.group(2))));
         int end = BlockMarks.behindBlank(lines, next);
-        while (end < lines.size() && DRAWER.matcher(lines.get(end).strip()).matches())
-            end = BlockMarks.behindBlank(lines, endOf(end, ":end:") + 1);
+        while (end < lines.size() && isSilentDrawer(end)) end = BlockMarks.behindBlank(lines, endOf(end, ":end:") + 1);
         if (state.startsWith("CANCEL") || (title + " ").startsWith("COMMENT ")) {
             while (end < lines.size() && stars(lines.get(end)) > stars) end++;
             leaveOut(end - 1);

@@ -9,11 +9,22 @@ import java.util.regex.Pattern;
 /** Lines of minutes that begin with who speaks. The name also goes before each later sentence that would lose it: "Olaf: Good. I will phone the roofer." */
 final class SpeakerLines {
 
-    private static final Pattern TURN = Pattern.compile(
-            "(?m)^([ \\t]*+(?:[-*+] )?)(\\p{Lu}\\p{Ll}{1,20}(?: \\p{Lu}\\p{Ll}{1,20})?): (\\p{Lu}.{1,2000})$");
+    /** A name beside a time, as a transcript has it. */
+    static final String NAME =
+            "\\p{Lu}[\\p{L}.'\u2019-]{1,20}+(?: (?:\\p{Lu}[\\p{L}.'\u2019-]{0,20}+|\\d{1,2}+(?!:\\d))){0,3}";
 
-    private static final Pattern OF_ONESELF =
-            Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
+    /** Without a time, longer words before a colon are mostly something else. */
+    private static final Pattern PLAIN_NAME =
+            Pattern.compile("[ \\t]*+(?:[-*+] )?\\p{Lu}\\p{Ll}{1,20}(?: \\p{Lu}\\p{Ll}{1,20})?: ");
+
+    static final String CLOCK = "\\d{1,2}:\\d\\d(?::\\d\\d)?";
+
+    private static final String STAMP = "[\\[(]" + CLOCK + "[])]";
+
+    private static final Pattern TURN = Pattern.compile("(?m)^(?<head>[ \\t]*+(?:[-*+] )?(?:" + STAMP + " )?(?<name>"
+            + NAME + ")(?: " + STAMP + ")?: )(?<said>\\p{Lu}.{1,2000})$");
+
+    static final Pattern OF_ONESELF = Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
 
     /** Words of an opinion, which is no fact without who holds it. */
     private static final Pattern OPINION =
@@ -28,12 +39,19 @@ final class SpeakerLines {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String named = TURN.matcher(text)
-                .replaceAll(turn -> Matcher.quoteReplacement(turn.group(1) + named(turn.group(2), turn.group(3))));
+                .replaceAll(turn -> Matcher.quoteReplacement(
+                        isTurn(turn.group("head"))
+                                ? turn.group("head") + named(turn.group("name"), turn.group("said"))
+                                : turn.group()));
         return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
     }
 
+    private static boolean isTurn(String head) {
+        return head.indexOf(':') < head.length() - 2 || PLAIN_NAME.matcher(head).matches();
+    }
+
     private static String named(String speaker, String said) {
-        StringBuilder all = new StringBuilder(speaker + ": ");
+        StringBuilder all = new StringBuilder();
         List<Sentences.Span> sentences = Sentences.of(said.stripTrailing());
         int copied = 0;
         for (int at = 1; at < sentences.size(); at++) {
