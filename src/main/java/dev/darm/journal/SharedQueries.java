@@ -15,6 +15,7 @@ import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
 import akka.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
+import akka.persistence.query.javadsl.PagedPersistenceIdsQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
 import akka.persistence.query.typed.javadsl.EventTimestampQuery;
@@ -48,6 +49,7 @@ final class SharedQueries
                 EventTimestampQuery,
                 LoadEventQuery,
                 PersistenceIdsQuery,
+                PagedPersistenceIdsQuery,
                 CurrentPersistenceIdsQuery {
 
     /** Between two looks of a query that goes on. Chosen. */
@@ -169,6 +171,15 @@ final class SharedQueries
     @Override
     public Source<String, NotUsed> currentPersistenceIds() {
         return ids(current(0, any -> true));
+    }
+
+    /** In the order of the alphabet. */
+    @Override
+    public Source<String, NotUsed> currentPersistenceIds(Optional<String> after, long most) {
+        return currentPersistenceIds()
+                .filter(id -> after.map(last -> id.compareTo(last) > 0).orElse(true))
+                .grouped(Integer.MAX_VALUE)
+                .mapConcat(ids -> ids.stream().sorted().limit(most).toList());
     }
 
     static long number(Offset offset) {

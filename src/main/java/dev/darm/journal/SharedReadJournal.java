@@ -11,6 +11,7 @@ import akka.persistence.query.scaladsl.CurrentEventsByTagQuery;
 import akka.persistence.query.scaladsl.CurrentPersistenceIdsQuery;
 import akka.persistence.query.scaladsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.scaladsl.EventsByTagQuery;
+import akka.persistence.query.scaladsl.PagedPersistenceIdsQuery;
 import akka.persistence.query.scaladsl.PersistenceIdsQuery;
 import akka.persistence.query.scaladsl.ReadJournal;
 import akka.persistence.query.typed.scaladsl.CurrentEventsBySliceQuery;
@@ -57,6 +58,7 @@ public final class SharedReadJournal implements ReadJournalProvider {
                     EventTimestampQuery,
                     LoadEventQuery,
                     PersistenceIdsQuery,
+                    PagedPersistenceIdsQuery,
                     CurrentPersistenceIdsQuery {
 
         @Override
@@ -120,6 +122,12 @@ public final class SharedReadJournal implements ReadJournalProvider {
         @Override
         public Source<String, NotUsed> currentPersistenceIds() {
             return queries.currentPersistenceIds().asScala();
+        }
+
+        @Override
+        public Source<String, NotUsed> currentPersistenceIds(Option<String> after, long most) {
+            return queries.currentPersistenceIds(OptionConverters.toJava(after), most)
+                    .asScala();
         }
     }
 }

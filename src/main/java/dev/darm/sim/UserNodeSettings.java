@@ -41,6 +41,8 @@ final class UserNodeSettings {
     private static final String BOOTSTRAP_DISCOVERY =
             "akka.management.cluster.bootstrap.contact-point-discovery.discovery-method";
 
+    private static final String AGGREGATED = "akka.discovery.aggregate.discovery-methods";
+
     /** The methods of discovery that ask a server. */
     private static final Pattern OF_A_SERVICE = Pattern.compile("dns|kubernetes|aws|azure|consul|marathon|eureka");
 
@@ -167,9 +169,11 @@ final class UserNodeSettings {
         if (!users.hasPath(BOOTSTRAP_DISCOVERY)) return false;
         String method = users.getString(BOOTSTRAP_DISCOVERY);
         // the name of the section stands for the method that it chooses
-        return OF_A_SERVICE
-                .matcher(users.hasPath(method + ".method") ? users.getString(method + ".method") : method)
-                .find();
+        String chosen = users.hasPath(method + ".method") ? users.getString(method + ".method") : method;
+        List<String> asked = chosen.equals("aggregate") && users.hasPath(AGGREGATED)
+                ? users.getStringList(AGGREGATED)
+                : List.of(chosen);
+        return asked.stream().anyMatch(OF_A_SERVICE.asPredicate());
     }
 
     /** Akka looks for event adapters in the section of the journal, so they move to the one in its place. */

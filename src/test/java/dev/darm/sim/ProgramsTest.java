@@ -13,6 +13,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.cluster.singleton.ClusterSingletonManager;
 import akka.cluster.singleton.ClusterSingletonManagerSettings;
+import akka.discovery.Discovery;
+import akka.discovery.ServiceDiscovery.ResolvedTarget;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
@@ -29,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
@@ -159,6 +162,33 @@ class ProgramsTest {
         Config used = new UserNodeSettings("n2", ConfigFactory.empty(), List.of("n1:25520")).of("shop", pod, 0);
 
         assertThat(used.getString("akka.management.http.hostname")).isEqualTo("n2");
+    }
+
+    @Test
+    void discoveryFindsTheNodesThatRunAlsoAsOneOfSeveralMethods() {
+        ClusterPlan plan = SimulatedCluster.named("pods")
+                .classic("n1", system -> {})
+                .classic("n2", system -> {})
+                .config("""
+                        akka.management.cluster.bootstrap.contact-point-discovery.discovery-method = aggregate
+                        akka.discovery.aggregate.discovery-methods = [kubernetes-api, config]""");
+        try (SimulatedCluster cluster = plan.start()) {
+            Supplier<List<String>> found = () -> cluster
+                    .await(
+                            cluster.onNode("n1", system -> Discovery.get(system)
+                                    .loadServiceDiscovery("simulated")
+                                    .lookup("pods", MINUTE)),
+                            MINUTE)
+                    .getAddresses()
+                    .stream()
+                    .map(ResolvedTarget::host)
+                    .toList();
+            cluster.run(Duration.ofSeconds(1));
+            assertThat(found.get()).containsExactly("n1", "n2");
+
+            cluster.crash("n2");
+            assertThat(found.get()).containsExactly("n1");
+        }
     }
 
     /** Says where it runs, once a second. */

@@ -26,6 +26,7 @@ import akka.persistence.query.javadsl.CurrentEventsByTagQuery;
 import akka.persistence.query.javadsl.DurableStateStoreQuery;
 import akka.persistence.query.javadsl.EventsByPersistenceIdQuery;
 import akka.persistence.query.javadsl.EventsByTagQuery;
+import akka.persistence.query.javadsl.PagedPersistenceIdsQuery;
 import akka.persistence.query.javadsl.PersistenceIdsQuery;
 import akka.persistence.query.javadsl.ReadJournal;
 import akka.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
@@ -48,10 +49,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -294,6 +297,23 @@ class SimulatedPersistenceTest {
 
             assertThat(loaded).containsExactly("Cart ADA", ".");
             assertThat(timed).containsExactly("true", "false", ".");
+        }
+    }
+
+    @Test
+    void idsComeInPages() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            tell(cluster, "n1", "a");
+            cluster.run(SECOND);
+
+            List<List<String>> pages = Stream.of("", "\uFFFF")
+                    .map(after -> read(cluster, system -> queries(system, PagedPersistenceIdsQuery.class)
+                            .currentPersistenceIds(Optional.of(after), 5)))
+                    .toList();
+            cluster.run(SECOND);
+
+            assertThat(pages.getFirst()).hasSize(2);
+            assertThat(pages.getLast()).containsExactly(".");
         }
     }
 

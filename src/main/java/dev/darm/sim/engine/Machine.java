@@ -73,6 +73,7 @@ public final class Machine {
     private long startedAt;
     private long upBefore;
     private boolean alive;
+    private boolean exited;
     private boolean frozen;
     private Runnable atItsEnd = () -> {};
     private final Map<String, Object> belongings = new HashMap<>();
@@ -187,6 +188,7 @@ public final class Machine {
         startedAt = engine.now();
         stepsOfIncarnation = 0;
         alive = true;
+        exited = false;
         freeCores = costs.cores();
         ready.clear();
         belongings.clear();
@@ -228,6 +230,11 @@ public final class Machine {
         engine.refresh(this);
     }
 
+    /** Whether its operating system runs: also behind a process that has {@linkplain #end ended}, but not behind a crash. */
+    public boolean hasPower() {
+        return alive || exited;
+    }
+
     /** Does {@code what} when the node's process ends by itself, between steps. */
     public void whenItEnds(Runnable what) {
         atItsEnd = what;
@@ -245,6 +252,7 @@ public final class Machine {
             if (!runs(ending)) return;
             if (status != 0) engine.happened(this, EventKind.NODE, name, "exit", status);
             crash();
+            exited = true;
             atItsEnd.run();
         });
     }

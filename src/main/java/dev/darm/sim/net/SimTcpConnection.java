@@ -9,6 +9,7 @@ import akka.io.Tcp;
 import akka.util.ByteString;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
+import dev.darm.sim.link.StreamRules;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +25,6 @@ final class SimTcpConnection extends AbstractActor {
 
     private static final int SEGMENT = 16 << 10;
 
-    /** After so long without an answer a sender gives up, as TCP does after its last retransmission. */
-    private static final long GIVE_UP = 20_000_000_000L;
-
     /** One end, as the other sees it. */
     static final class End {
         private final Machine machine;
@@ -39,6 +37,9 @@ final class SimTcpConnection extends AbstractActor {
 
         /** Whether it has heard, or is about to hear, how its connecting has ended. */
         private boolean answered;
+
+        /** Whether it sends again what a machine without power has not acknowledged. */
+        private boolean retransmits;
 
         End(Machine machine, int incarnation, ActorRef actor) {
             this.machine = machine;
@@ -267,15 +268,29 @@ final class SimTcpConnection extends AbstractActor {
         End here = own;
         if (there == null || here == null) return;
         Runnable refused = () -> here.tell(new Reset("Connection reset by peer"));
-        Runnable late = () -> engine.at(engine.now() + GIVE_UP, () -> here.tell(new Reset("Connection timed out")));
+        Runnable late = () -> here.tell(new Reset("Connection timed out"));
         Runnable arrived = () -> {
-            if (there.gone()) (there.machine().alive() ? refused : late).run();
-            else if (!there.closed) there.tell(message);
+            if (there.gone()) {
+                if (there.machine().hasPower()) refused.run();
+                else if (!here.retransmits) retransmit(here, there.machine(), 0, StreamRules.LINUX.rtoMinNanos());
+            } else if (!there.closed) there.tell(message);
             // behind all that the other end has sent
             else if (message instanceof Segment)
                 fabric.carry(there.machine(), machine, engine.now(), HEADER, refused, late);
         };
         fabric.carry(machine, there.machine(), engine.localNow(), HEADER + bytes, arrived, late);
+    }
+
+    /** A sender cannot tell a machine without power from a cut link: it tries for a quarter of an hour, and is reset if that one is back before. */
+    private void retransmit(End here, Machine to, long waited, long pause) {
+        here.retransmits = true;
+        StreamRules rules = StreamRules.LINUX;
+        engine.at(engine.now() + pause, () -> {
+            if (here.closed || here.gone()) return;
+            if (waited + pause >= rules.breakAfterNanos()) here.tell(new Reset("Connection timed out"));
+            else if (to.hasPower()) here.tell(new Reset("Connection reset by peer"));
+            else retransmit(here, to, waited + pause, Math.min(2 * pause, rules.rtoMaxNanos()));
+        });
     }
 
     private void close(Tcp.CloseCommand command) {

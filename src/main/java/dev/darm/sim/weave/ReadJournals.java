@@ -13,7 +13,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Fails a run in which an application takes the simulated read journal for that of its server; the failed cast would only stop an actor. */
+/** Fails a run in which an application takes the simulated read journal or store of states for that of its server; the failed cast would only stop an actor. */
 public final class ReadJournals {
 
     private static final List<String> OF_SERVERS = List.of(
@@ -22,7 +22,11 @@ public final class ReadJournals {
             "akka/persistence/jdbc/query/javadsl/JdbcReadJournal",
             "akka/persistence/jdbc/query/scaladsl/JdbcReadJournal",
             "akka/persistence/r2dbc/query/javadsl/R2dbcReadJournal",
-            "akka/persistence/r2dbc/query/scaladsl/R2dbcReadJournal");
+            "akka/persistence/r2dbc/query/scaladsl/R2dbcReadJournal",
+            "akka/persistence/jdbc/state/javadsl/JdbcDurableStateStore",
+            "akka/persistence/jdbc/state/scaladsl/JdbcDurableStateStore",
+            "akka/persistence/r2dbc/state/javadsl/R2dbcDurableStateStore",
+            "akka/persistence/r2dbc/state/scaladsl/R2dbcDurableStateStore");
 
     private static final ClassDesc SELF = ClassDesc.of(ReadJournals.class.getName());
 
@@ -45,7 +49,7 @@ public final class ReadJournals {
     /** Called before {@code journal} is cast to the class of the simple name {@code wanted}. */
     public static void casting(@Nullable Object journal, String wanted) {
         if (journal != null && journal.getClass().getName().startsWith("dev.darm.journal."))
-            Leaks.refuse(
-                    "the class " + wanted + " (name an interface of its queries instead, such as EventsByTagQuery)");
+            Leaks.refuse("the class " + wanted + " (name an interface of its queries instead, such as "
+                    + (wanted.endsWith("Store") ? "DurableStateStoreQuery)" : "EventsByTagQuery)"));
     }
 }

@@ -137,17 +137,21 @@ class ConnectionsTest {
         assertThat(opening.exceptionNow()).hasRootCauseMessage("Connection timed out");
     }
 
-    @Test
-    void whoWritesToACrashedMachineGivesUp() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whoWritesToACrashedMachineGivesUpAfterAQuarterOfAnHourOrWhenItIsBack(boolean back) {
         on("n1", ConnectionsTest::echo);
         var writing = on("n2", system -> Source.tick(SECOND, SECOND, ByteString.fromString("tick"))
                 .via(Tcp.get(system).outgoingConnection("n1", 7))
                 .runWith(Sink.ignore(), system));
 
         cluster.crash("n1");
-        cluster.run(Duration.ofMinutes(20));
+        cluster.run(Duration.ofMinutes(back ? 1 : 15));
+        assertThat(writing).isNotDone();
+        if (back) cluster.restart("n1");
+        cluster.run(Duration.ofMinutes(1));
 
-        assertThat(writing).isCompletedExceptionally();
+        assertThat(writing.exceptionNow()).hasMessageContaining(back ? "reset by peer" : "timed out");
     }
 
     @Test
