@@ -25,7 +25,7 @@ final class DefinitionLists {
             // one
             boolean label =
                     term.matches("`[^`]+`") && !definition.isEmpty() && !Character.isLowerCase(definition.charAt(0));
-            lines.set(at, term + (label ? "." : ":"));
+            lines.set(at, term + (label ? "." : MarkdownInline.plain(term).endsWith(":") ? "" : ":"));
             lines.set(at + 1, label ? definition : InnerPoints.joined(definition));
         }
     }

@@ -42,6 +42,10 @@ final class InnerPoints {
     private static final Pattern ANSWERED = Pattern.compile(
             "(?<=[\\p{L}\\p{N}`)])\\?(?=(?: {1,2}|\\n[ \\t]{0,8})(?:Yes|No|Yep|Nope|Not yet|Not really|Ja|Nein|Oui|Non|S\u00ED)(?:[,;:]| [-\u2013\u2014] )(?<reason>[^.!?]{1,300}+))");
 
+    /** A question with its answer behind a dash: "Can I bring a dog? - On Mondays only." */
+    private static final Pattern BEFORE_A_DASH =
+            Pattern.compile("(?<=\\p{L})\\?(?= [-\u2013\u2014] \\p{Lu}[^.!?\\n]{1,600}+[.!])");
+
     /** A question that is to be put to somebody or something, and ends its line: "For the time, say: What time is it?" */
     private static final Pattern TO_BE_ASKED = Pattern.compile(
             "(?m)((?:, (?:just |simply )?(?:say|ask|type)|\\bSay)(?: [\\p{L} ]{1,30})?: [^.!?\\n]{3,160})\\?([\"\u201D]?)[ \\t]*+$");
@@ -106,6 +110,7 @@ final class InnerPoints {
             kept = one.replaced(kept, found -> POINT);
         kept = YES.matcher(kept).replaceFirst(POINT);
         if (kept.contains("? ")) kept = CASE_ASKED.matcher(kept).replaceAll("$1\uFF1F");
+        if (kept.contains("? ")) kept = BEFORE_A_DASH.matcher(kept).replaceAll("\uFF1F");
         if (kept.indexOf('?') >= 0)
             kept = ANSWERED.matcher(kept)
                     .replaceAll(

@@ -62,6 +62,10 @@ final class MarkdownInline {
     private static final Pattern FILE =
             Pattern.compile("(?i).*\\.(?:png|jpe?g|gif|svg|webp|bmp|avif|mp3|wav|ogg|m4a|mp4|webm|mov|pdf|canvas)");
 
+    /** Names with a stroke of their own: "TCP/IP", "2024/25", "km/h". */
+    private static final Pattern NO_FOLDER =
+            Pattern.compile("(?:\\d{1,4}/\\d{1,4}|\\p{Lu}{1,4}/\\p{Lu}{1,4}|\\p{Ll}{1,3}/\\p{Ll}{1,2})(?= |#|$)");
+
     /** An emphasis mark that may open: where it stands in the output. */
     private record Mark(char c, int length, int at) {}
 
@@ -182,7 +186,7 @@ final class MarkdownInline {
                 .replaceFirst("\\\\$", "")
                 .strip();
         int part = path.indexOf('#');
-        int folder = path.lastIndexOf('/', part < 0 ? path.length() : part);
+        int folder = NO_FOLDER.matcher(path).lookingAt() ? -1 : path.lastIndexOf('/', part < 0 ? path.length() : part);
         return path.substring(folder + 1).replaceAll("#\\^.*$", "");
     }
 

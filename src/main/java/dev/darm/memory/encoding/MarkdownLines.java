@@ -44,7 +44,8 @@ final class MarkdownLines {
     private static final Pattern NUMBER_SIGN = Pattern.compile("^((?:- )?\\p{L}[\\p{L} ]{1,30}) #:");
 
     /** The look of the block above, in Wiki.js and kramdown. */
-    private static final Pattern STYLE = Pattern.compile("\\s*+\\{:? ?\\.[\\w .-]{1,80}}\\s*+");
+    private static final Pattern STYLE =
+            Pattern.compile("\\s*+\\{(?::? ?\\.[\\w .-]{1,80}|: ?[\\w-]{1,20}=[^{}]{1,200})}\\s*+");
 
     /** Jekyll's heading with the title of the front matter, which stands above all anyway. */
     private static final Pattern TITLE_OF_THE_PAGE = Pattern.compile("#{1,2} \\{\\{ ?page\\.title ?}}\\s*+");
@@ -201,6 +202,8 @@ final class MarkdownLines {
 
     private static String plain(String line) {
         if (STYLE.matcher(line).matches()) return "";
+        // kramdown breaks a line so
+        if (line.equals("\\\\") || line.endsWith(".\\\\")) return plain(line.substring(0, line.length() - 2));
         if (CROSSED_RULE.matcher(line).matches()) return line.replace('+', '|');
         String text = line.stripTrailing().endsWith(":") ? EMOJI.matcher(line).replaceFirst("") : line;
         if (text.indexOf(':') >= 0 && text.indexOf('|') < 0)

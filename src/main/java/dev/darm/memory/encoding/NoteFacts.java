@@ -44,6 +44,7 @@ record NoteFacts(
     private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\h+(\\S.*)");
     private static final Pattern OF_A_BLOCK = Pattern.compile("[a-z_][\\w-]{0,58}(?::| =)(?:\\s|$)|\\s*+- |\\s+\\S");
     private static final Pattern ANY_FIELD = Pattern.compile("\\s*+[^\\s:=]++(?: [^\\s:=]++){0,2} ?[:=]");
+    private static final Pattern BLOCK = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}): [>|][+-]?\\s*+");
     private static final int LONGEST_FIELD = 1000;
 
     /** To another note, by the words that it shows. */
@@ -113,7 +114,7 @@ record NoteFacts(
         TreeMap<Integer, String> fields = new TreeMap<>();
         for (int i = 1; i < closing; i++) {
             SortedMap<Integer, String> items = items(lines, i, closing);
-            String line = withItems(lines.get(i), items);
+            String line = withItems(withItsBlock(lines, i, closing), items);
             if (line.length() > LONGEST_FIELD || items.values().stream().anyMatch(NoteFacts::isMoreThanAName)) {
                 String key = Texts.withoutClosing(lines.get(i), ": ");
                 if (!OF_PROGRAMS.contains(key.toLowerCase(Locale.ROOT)))
@@ -153,6 +154,20 @@ record NoteFacts(
             items.put(next, item.substring(2));
         }
         return items;
+    }
+
+    /** The line {@code at}, with the indented lines below it where they are its value. */
+    private static String withItsBlock(List<String> lines, int at, int closing) {
+        Matcher block = BLOCK.matcher(lines.get(at));
+        if (!block.matches()) return lines.get(at);
+        String words = lines.subList(at + 1, closing).stream()
+                .takeWhile(line -> line.isBlank() || line.startsWith(" "))
+                .collect(Collectors.joining(" "));
+        String prose = Texts.folded(words).strip();
+        // scripts and keys are written so too
+        return Assertion.closed(prose) && !Secrets.isName(block.group(1))
+                ? block.group(1) + ": " + prose
+                : lines.get(at);
     }
 
     private static String withItems(String line, SortedMap<Integer, String> items) {

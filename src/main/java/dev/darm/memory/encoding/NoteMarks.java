@@ -31,6 +31,10 @@ final class NoteMarks {
             "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\\\?\\[([ xX/<>-])\\\\?]\\s+|(" + STATES + ")\\s+)(\\S.*)");
     private static final Pattern FIELD =
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
+
+    /** That of a block of Logseq, which would seem to lead something in. */
+    private static final Pattern EMPTY_FIELD = Pattern.compile("\\s++\\p{Ll}[\\p{L}\\p{N}_-]{0,58}::\\s*+");
+
     private static final Pattern INLINE_FIELD =
             Pattern.compile("[\\[(]([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+([^\\[\\]()]{1,200})[])]");
     private static final Pattern COMMENT = Pattern.compile("(?<![\\w%`])%%(?: .*? |[^%`]{1,500})%%(?![\\w%`])");
@@ -89,6 +93,7 @@ final class NoteMarks {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches()) return "";
+        if (EMPTY_FIELD.matcher(text).matches()) text = text.stripTrailing() + " (empty)";
         if (text.contains("[ ]")) text = EMPTY_BOX.matcher(text).replaceFirst("$1 " + WORDLESS);
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);
         if (text.contains("){:")) text = SIZE_OF_A_PICTURE.matcher(text).replaceAll("");

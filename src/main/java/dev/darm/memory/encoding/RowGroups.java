@@ -58,9 +58,13 @@ final class RowGroups {
             if (stands) bold.put(at, name);
         }
         int rows = to - from - all.size();
+        // where names follow each other, they are rows with empty cells
+        long filled = lines.subList(from, to).stream()
+                .filter(row -> !isName(PassageBlocks.cells(row)))
+                .count();
         boolean headIsOne = isName(PassageBlocks.cells(lines.get(head))) && rows > all.size();
         TreeMap<Integer, String> groups =
-                headIsOne || all.size() > 1 && all.containsKey(from) && rows >= 2 * all.size() ? all : bold;
+                headIsOne || all.size() > 1 && all.containsKey(from) && filled >= 2L * all.size() ? all : bold;
         if (groups.isEmpty() || 2 * totals.size() > rows) return Map.of();
         groups.putAll(totals.tailMap(groups.firstKey()));
         // each group repeats the head

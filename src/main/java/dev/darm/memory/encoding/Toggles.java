@@ -12,12 +12,14 @@ final class Toggles {
     private static final int MOST_LINES = 6;
     private static final int LONGEST = 200;
 
-    private static final Pattern OPENS = Pattern.compile("(?i)\\s*+<details\\b");
-    private static final Pattern CLOSES = Pattern.compile("(?i)</details>\\s*+$");
-    private static final Pattern SUMMARY = Pattern.compile(
-            "(?is)(?<before>\\s*+(?:<details\\b[^<>]{0,200}>\\s*+)?<summary\\b[^<>]{0,200}>)(?<words>.{0,2000}?)(?<behind></summary>.*)");
+    /** The tags that open and close sections at the beginning of a line. */
+    private static final Pattern TAGS = Pattern.compile("(?i)(?:\\s*+</?details\\b[^<>]{0,200}>)*+");
 
-    private static final Pattern BEGINS = Pattern.compile("(?i)\\s*+(?:<details\\b[^<>]{0,200}>\\s*+)?<summary\\b");
+    private static final Pattern TAG = Pattern.compile("(?i)<(?<closes>/)?details\\b");
+    private static final Pattern CLOSES = Pattern.compile("(?i)</details>\\s*+$");
+    private static final Pattern BEGINS = Pattern.compile(TAGS.pattern() + "\\s*+<summary\\b");
+    private static final Pattern SUMMARY = Pattern.compile(
+            "(?s)(?<before>" + BEGINS.pattern() + "[^<>]{0,200}>)(?<words>.{0,2000}?)(?<behind></summary>.*)");
 
     /** They tell how to unfold it, and not what it holds. */
     private static final Pattern IDLE = Pattern.compile(
@@ -40,16 +42,30 @@ final class Toggles {
         for (int at = 0; at < lines.size(); at++) {
             fence = BlockMarks.fenceBehind(lines.get(at), fence);
             if (!fence.isEmpty()) continue;
-            if (OPENS.matcher(lines.get(at)).lookingAt()) open.push(new Toggle());
-            if (open.isEmpty()) continue;
-            if (BEGINS.matcher(lines.get(at)).lookingAt()) summary(lines, at, open.getFirst());
-            if (!CLOSES.matcher(lines.get(at)).find()) continue;
-            Toggle closed = open.pop();
-            if (closed.title.isEmpty()) continue;
-            titles.put(closed.line, closed.title);
-            titles.put(at + 1, open.isEmpty() ? "" : open.getFirst().title);
+            String line = lines.get(at);
+            Matcher first = TAGS.matcher(line);
+            int words = first.lookingAt() ? first.end() : 0;
+            for (Matcher tag = TAG.matcher(line).region(0, words); tag.find(); )
+                if (tag.group("closes") == null) open.push(new Toggle());
+                else close(open, at, titles);
+            if (!open.isEmpty() && BEGINS.matcher(line).lookingAt()) summary(lines, at, open.getFirst());
+            // those behind words, of which a summary over several lines has brought more
+            String rest = lines.get(at).startsWith(line.substring(0, words))
+                    ? lines.get(at).substring(words)
+                    : lines.get(at);
+            if (CLOSES.matcher(rest).find())
+                for (Matcher tag = TAG.matcher(rest); tag.find(); )
+                    if (tag.group("closes") != null) close(open, at + 1, titles);
         }
         return lines;
+    }
+
+    /** Ends the innermost of the {@code open} sections before the line {@code at}. */
+    private static void close(ArrayDeque<Toggle> open, int at, Map<Integer, String> titles) {
+        Toggle closed = open.poll();
+        if (closed == null || closed.title.isEmpty()) return;
+        titles.put(closed.line, closed.title);
+        titles.put(at, open.isEmpty() ? "" : open.getFirst().title);
     }
 
     private static void summary(List<String> lines, int at, Toggle toggle) {
@@ -82,7 +98,7 @@ final class Toggles {
     /** A word or a number that is all of a section, on the line {@code at}, would state nothing without its {@code summary}. */
     private static void value(List<String> lines, int at, String summary) {
         int end = BlockMarks.behindBlank(lines, at + 1);
-        if (end >= lines.size() || !CLOSES.matcher(lines.get(end).strip()).matches()) return;
+        if (end >= lines.size() || !lines.get(end).strip().startsWith("</details>")) return;
         String words = MarkdownInline.plain(lines.get(at)).strip();
         if (!words.isEmpty() && !Assertion.states(words) && BlockMarks.listMark(words) == 0)
             lines.set(at, "- " + Texts.withoutClosing(summary, ".:?") + ": " + words);

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +21,15 @@ final class Transcript {
 
     private static final int FEWEST_TURNS = 4;
 
-    private static final String WHO = "\\*{0,2}(?<name>" + SpeakerLines.NAME + ")\\*{0,2}";
+    /** Teams has pronouns or a department behind the name. */
+    private static final String WHO = "\\*{0,2}(?<name>" + SpeakerLines.NAME + ")(?: \\([^():]{1,40}\\))?\\*{0,2}";
+
     private static final String WHEN = "[\\[(]?(?<clock>" + SpeakerLines.CLOCK + ")[])]?";
+
+    /** The time as it is copied from the window of Teams. */
+    private static final Pattern SPELT = Pattern.compile(
+            "(?<= )(?:(?<hours>\\d{1,2}) hours? )?(?<minutes>\\d{1,2}) minutes?(?: (?<seconds>\\d{1,2}) seconds?)?\\s*+$");
+
     private static final Pattern ALONE = Pattern.compile(WHO + "[ \\t]{1,8}" + WHEN + ":?\\*{0,2}\\s*+");
     private static final Pattern NAME_FIRST = Pattern.compile(WHO + " (?=[\\[(])" + WHEN + ":\\*{0,2} \\S");
     private static final Pattern TIME_FIRST = Pattern.compile("(?=[\\[(])" + WHEN + " " + WHO + ":\\*{0,2} \\S");
@@ -54,7 +63,8 @@ final class Transcript {
 
     /** Reads the {@code line} with the index {@code at}, and gives that of the last line which it has dealt with. */
     private int read(String line, int at) {
-        Matcher turn = ALONE.matcher(line);
+        Matcher turn =
+                ALONE.matcher(line.contains(" minute") ? SPELT.matcher(line).replaceFirst(Transcript::clock) : line);
         int said = at;
         if (turn.matches() && BlockMarks.behindBlank(lines, at + 1) < lines.size()) {
             said = BlockMarks.behindBlank(lines, at + 1);
@@ -85,6 +95,13 @@ final class Transcript {
         if (now < seconds) backwards++;
         seconds = now;
         return said;
+    }
+
+    private static String clock(MatchResult spelt) {
+        return Stream.of("hours", "minutes", "seconds")
+                .map(spelt::group)
+                .map(part -> part == null ? "00" : part.length() == 1 ? "0" + part : part)
+                .collect(Collectors.joining(":"));
     }
 
     /** The passages that {@code reader} makes of {@code lines}, under their speakers where these are a transcript. */

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Words that stand beside the running text, and say whose or of what it is: summaries, titles of call-outs, speakers, footnotes and drawers. */
@@ -58,7 +59,14 @@ class FoldedNotesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"%s  %s\n%s\n\n", "[%2$s] %1$s: %3$s\n\n", "%s (%s): %s\n\n"})
+    @ValueSource(
+            strings = {
+                "%s  %s\n%s\n\n",
+                "%s (They/Them)   %s\n\n%s\n\n",
+                "%s 3 minutes 9 seconds\n%3$s\n\n",
+                "[%2$s] %1$s: %3$s\n\n",
+                "%s (%s): %s\n\n"
+            })
     void eachSentenceOfATurnKeepsItsSpeaker(String form) {
         String call = form.formatted(
                         "Mira Dolven", "0:02", "I keep bees. My car is a red van.\n\nThe honey is sold at the gate.")
@@ -154,5 +162,51 @@ class FoldedNotesTest {
                 .anyMatch(claim -> claim.contains("Size of the filter: 40 cm"))
                 .anyMatch(claim -> claim.startsWith("The cable is loose on the left side."))
                 .noneMatch(claim -> claim.contains("for ever"));
+    }
+
+    @Test
+    void severalTagsOfTogglesMayShareALine() {
+        assertThat(read("a.md", """
+                # Tool
+
+                <details><summary>Unix</summary>
+                <details><summary>Alpine</summary>
+
+                The package is called foo-a.
+
+                </details><details><summary>Void</summary>
+
+                The package is called foo-v.
+
+                </details></details>
+
+                The licence is free.
+                """))
+                .containsExactly(
+                        "The package is called foo-a. @ Tool > Alpine",
+                        "The package is called foo-v. @ Tool > Void",
+                        "The licence is free. @ Tool");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', textBlock = """
+            The crew prefers [[TCP/IP]] until [[2024/25]], says [[People/Mira]]. @ prefers TCP/IP until 2024/25, says Mira.
+            ---\\nsummary: >\\n  The fair is held\\n  in the mill.\\n---\\n @ The fair is held in the mill.
+            * Can I bring a dog? - On Mondays only. @ Can I bring a dog
+            - Garden hose of 20 m\\n  ordered:: 2024-03-02\\n  arrived:: @ Garden hose
+            The pool opens at nine.\\\\\\nThe sauna opens at ten.\\n{: class="wide"} @ The pool opens at nine.
+            **Deposit:**\\n: It is paid back in June. @ Deposit: It
+            """)
+    void marksOfNotesCostNoWords(String text, String kept) {
+        assertThat(read("a.md", text.replace("\\n", "\n"))).anyMatch(claim -> claim.contains(kept));
+    }
+
+    @Test
+    void rowsWithAnEmptyCellHeadNoOthers() {
+        assertThat(
+                        read(
+                                "a.md",
+                                "# Packing\n\n|Item|Remark|\n|-|-|\n|tent||\n|stove|runs on gas|\n|map||\n|lamp|needs two cells|\n|rope||\n|pegs||"))
+                .noneMatch(claim -> claim.contains("stove") && claim.contains("tent: "));
     }
 }
