@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -85,8 +86,10 @@ final class OrgMode {
     /** The lines of the drawer that begins at {@code at}; of one with prose only the first, for the others are read as any. */
     private List<String> drawer(int at) {
         String name = lines.get(at).strip();
-        if (!name.equalsIgnoreCase(":properties:") && !OWN_DRAWER.matcher(name).matches()) return List.of("");
-        return lines.subList(at, Math.min(lines.size(), endOf(at, ":end:") + 1)).stream()
+        List<String> all = lines.subList(at, endOf(at, ":end:") + 1);
+        if (OWN_DRAWER.matcher(name).matches()) return Collections.nCopies(all.size(), "");
+        if (!name.equalsIgnoreCase(":properties:")) return List.of("");
+        return all.stream()
                 .map(line -> PROPERTY.matcher(line.strip()))
                 .map(property -> property.matches() && !Secrets.isName(property.group(1))
                         ? "- " + property.group(1).toLowerCase(Locale.ROOT).replace('_', ' ') + ": "

@@ -113,6 +113,9 @@ class FoldedNotesTest {
                 :LOGBOOK:
                 - Note taken on [2026-03-02 Mon 10:00]
                 :END:
+                :PRIVATE:
+                :SAFE: opens with 4711
+                :END:
                 :NOTES:
                 The bill is paid in cash only.
                 :END:
