@@ -138,15 +138,11 @@ final class MarkdownLines {
 
     /** The {@code title} of the call-out on {@code line} as a sentence, where it says something itself: "The lift is out of order"; as it is where the {@code next} line goes on with it; else nothing. */
     private static String said(String line, String title, String next) {
-        if (GOES_ON.matcher(next).lookingAt()
-                && !Assertion.closed(title)
-                && TELLS.matcher(line).lookingAt()) return title;
+        if (!TELLS.matcher(line).lookingAt()) return "";
+        if (GOES_ON.matcher(next).lookingAt() && !Assertion.closed(title)) return title;
         String words = MarkdownInline.plain(title).strip();
-        if (!TELLS.matcher(line).lookingAt()
-                || words.endsWith("?")
-                || words.endsWith(":")
-                || NO_FACT.matcher(words).find()
-                || !Assertion.states(words)) return "";
+        if (words.endsWith("?") || words.endsWith(":") || NO_FACT.matcher(words).find() || !Assertion.states(words))
+            return "";
         if (Assertion.closed(words)) return title;
         boolean fact = BlockMarks.keyValue(words) && Assertion.digit(words)
                 || Assertion.words(words).size() > 3
@@ -168,10 +164,13 @@ final class MarkdownLines {
         boolean comment = false;
         for (String line : lines) {
             if (!comment) fence = BlockMarks.fenceBehind(line, fence);
+            if (!fence.isEmpty() || !comment && !line.contains("<!--")) {
+                plain.add(line);
+                continue;
+            }
             StringBuilder kept = new StringBuilder();
-            boolean asItIs = !fence.isEmpty() || !comment && !line.contains("<!--");
-            if (!asItIs) comment = withoutComments(line, comment, kept);
-            plain.add(asItIs ? line : kept.toString());
+            comment = withoutComments(line, comment, kept);
+            plain.add(kept.toString());
         }
         return plain;
     }

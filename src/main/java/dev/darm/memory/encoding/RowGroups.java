@@ -43,11 +43,14 @@ final class RowGroups {
         TreeMap<Integer, String> bold = new TreeMap<>();
         TreeMap<Integer, String> totals = new TreeMap<>();
         long chars = 0;
+        // where names follow each other, they are rows with empty cells, and do not count here
+        int filled = 0;
         for (int at = from; at < to; at++) {
             chars += lines.get(at).length();
             List<String> cells = PassageBlocks.cells(lines.get(at));
             boolean stands = !cells.isEmpty() && BOLD.matcher(cells.getFirst()).lookingAt();
             if (!isName(cells)) {
+                filled++;
                 if (stands) totals.put(at, "");
                 continue;
             }
@@ -58,13 +61,9 @@ final class RowGroups {
             if (stands) bold.put(at, name);
         }
         int rows = to - from - all.size();
-        // where names follow each other, they are rows with empty cells
-        long filled = lines.subList(from, to).stream()
-                .filter(row -> !isName(PassageBlocks.cells(row)))
-                .count();
         boolean headIsOne = isName(PassageBlocks.cells(lines.get(head))) && rows > all.size();
         TreeMap<Integer, String> groups =
-                headIsOne || all.size() > 1 && all.containsKey(from) && filled >= 2L * all.size() ? all : bold;
+                headIsOne || all.size() > 1 && all.containsKey(from) && filled >= 2 * all.size() ? all : bold;
         if (groups.isEmpty() || 2 * totals.size() > rows) return Map.of();
         groups.putAll(totals.tailMap(groups.firstKey()));
         // each group repeats the head

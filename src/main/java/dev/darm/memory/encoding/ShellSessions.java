@@ -82,7 +82,7 @@ final class ShellSessions {
     private static boolean remark(List<String> lines, int open, int at) {
         Matcher remark = REMARK.matcher(lines.get(at));
         if (!remark.matches() || at + 1 < lines.size() && !lines.get(at + 1).isBlank()) return false;
-        int before = open == 0 ? 0 : BlockMarks.beforeBlank(lines, open);
+        int before = BlockMarks.beforeBlank(lines, open);
         String words = Texts.withoutClosing(remark.group("words"), ".: ");
         String lead = lines.get(before).stripTrailing();
         if (lead.endsWith(":")) {
