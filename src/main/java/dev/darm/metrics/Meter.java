@@ -47,7 +47,7 @@ public enum Meter {
             GAUGE,
             "documents",
             LIBRARY,
-            "Documents that this node has heard of since its start, and that no node in reach keeps since one came back without its data."),
+            "Documents that this node has heard of or that long-term memory rests on, and that no node in reach keeps since one came back without its data."),
 
     STM_CLAIMS(
             "stm claims",
