@@ -64,6 +64,7 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
         Herald.of(context.getSystem()).signBy(notary);
         context.spawn(create(config, notary), "gathering");
         context.spawn(SplitWatch.create(config, notary), "split-watch");
+        context.spawn(DownWatch.create(), "down-watch");
     }
 
     private static Behavior<Command> create(NodeConfig config, Notary notary) {

@@ -23,6 +23,7 @@ public final class PatientFailureDetector implements FailureDetector {
     private final HeartbeatDelays fleet;
     private final Clock clock = FailureDetector.defaultClock();
     private HeartbeatDelays.@Nullable Peer peer;
+    private boolean leaving;
 
     /** Called by Akka. */
     public PatientFailureDetector(Config config, EventStream events) {
@@ -34,7 +35,12 @@ public final class PatientFailureDetector implements FailureDetector {
 
     @Override
     public synchronized boolean isAvailable() {
-        return akka.isAvailable() || peer != null && fleet.mayBeSlow(peer, clock.apply$mcJ$sp());
+        return akka.isAvailable() || !leaving && peer != null && fleet.mayBeSlow(peer, clock.apply$mcJ$sp());
+    }
+
+    /** The peer ends: from now on its silence is no sign of slowness. Its next process gets a new detector. */
+    synchronized void expectSilence() {
+        leaving = true;
     }
 
     @Override
