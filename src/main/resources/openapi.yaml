@@ -412,6 +412,7 @@ paths:
                 properties:
                   commitments: {type: array, items: {type: string}, description: whose bodies can no longer be read}
                   height: {type: integer, description: of the block that says so}
+                  swarm: {$ref: "#/components/schemas/SwarmLoss"}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
@@ -814,6 +815,7 @@ paths:
                   documents: {type: integer, description: emptied by this request}
                   left: {type: integer, description: entries of memory that still rest on it}
                   blocks: {type: array, items: {type: integer}, description: heights of the blocks that say so}
+                  swarm: {$ref: "#/components/schemas/SwarmLoss"}
                   record: {type: string, description: "the id under which the node signed the withdrawal in the branch agents, for /darm/branches/proof; absent where the request only looked how far the heads are, or the node keeps no branches"}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
@@ -1959,7 +1961,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                sources: {type: array, items: {type: object, required: [name, text], properties: {name: {type: string}, text: {type: string}}}}
+                sources: {type: array, items: {type: object, required: [name, text], properties: {name: {type: string}, text: {type: string}, format: {type: string, enum: [markdown, text, jsonl]}}}}
                 settings: {type: object, description: keys of darm.swarm.start}
       responses:
         "200":
@@ -2031,6 +2033,7 @@ paths:
               properties:
                 answer: {type: string}
                 vote: {type: string, enum: [up, down]}
+                undo: {type: string, description: "instead of both: a question, of whose answers the thumbs down are taken back"}
       responses:
         "200":
           description: the DHT holds it
@@ -2039,6 +2042,31 @@ paths:
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
         "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "413": {$ref: "#/components/responses/Error"}
+        "415": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/swarm/forget:
+    post:
+      summary: Have the swarm forget a sentence, or all of a document or folder, with the votes on them
+      security: [{token: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                sentence: {type: string}
+                source: {type: string, description: "instead: a document or folder, as answers name their topic"}
+      responses:
+        "200":
+          description: no answer of this node has them any more; the other nodes follow, and all empty their entries
+          content: {application/json: {schema: {$ref: "#/components/schemas/SwarmLoss"}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "403": {$ref: "#/components/responses/Error"}
         "409": {$ref: "#/components/responses/Error"}
         "413": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
@@ -2292,6 +2320,13 @@ components:
         top: {type: array, items: {type: object, description: "lineage, generation, device, fitness, judged, counter, children, niche"}}
         past: {type: array, items: {type: object, description: "at, agents, births, deaths, fitness"}}
         muller: {type: array, items: {type: object, description: "lineage, colour, and the points of a polygon in a box of 1000 by 300"}}
+    SwarmLoss:
+      type: object
+      description: what a swarm has forgotten; beside a loss of memory it is absent where no swarm had any of it
+      properties:
+        sentences: {type: integer}
+        away: {type: array, items: {type: string}, description: "nodes that were out of reach; a sentence that only they hold was not found"}
+        trouble: {type: string, description: "instead of both: why the swarm could not be asked"}
     SwarmAnswer:
       type: object
       description: no quorum has validated it
@@ -2299,6 +2334,7 @@ components:
         id: {type: string}
         text: {type: string, description: empty when nothing comes near}
         topic: {type: string}
+        heading: {type: string, description: above the sentence in its document; empty where there is none}
         similarity: {type: number, description: of its words to those of the question}
         agreement: {type: number, description: the share of the agents' weight that chose it}
         agents: {type: integer}

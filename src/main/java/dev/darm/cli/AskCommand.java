@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.conversion.FedInput;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
@@ -160,8 +161,10 @@ final class AskCommand implements Callable<Integer> {
             surroundings(answer, "The first of them in its source:", out);
             if (answer.has("unvalidated"))
                 out.printf(
-                        "From its own text, which no quorum has validated, the swarm guesses:%n  %s%n    feedback    ./darm swarm feedback %s up|down%n",
+                        "From its own text, which no quorum has validated, the swarm guesses:%n  %s%n    topic       %s%s%n    feedback    ./darm swarm feedback %s up|down%n",
                         answer.at("/unvalidated/text").asText(),
+                        answer.at("/unvalidated/topic").asText(),
+                        inBrackets(answer.at("/unvalidated/heading").asText()),
                         answer.at("/unvalidated/id").asText());
         } else {
             side(answer, "", out);
@@ -250,8 +253,12 @@ final class AskCommand implements Callable<Integer> {
                             source.path("uri").asText(),
                             source.path("line").asInt(),
                             source.path("page").asInt()),
-                    heading.isEmpty() ? "" : " (" + heading + ")");
+                    inBrackets(heading));
         }
+    }
+
+    private static String inBrackets(String heading) {
+        return heading.isEmpty() ? "" : " (" + heading + ")";
     }
 
     private static void contested(JsonNode other, PrintWriter out) {

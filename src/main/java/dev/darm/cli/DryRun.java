@@ -1,5 +1,7 @@
 package dev.darm.cli;
 
+import dev.darm.cli.conversion.FedInput;
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.gateway.port.Oddities;
 import dev.darm.gateway.port.Plural;

@@ -1,5 +1,7 @@
 package dev.darm.cli;
 
+import dev.darm.cli.conversion.FedInput;
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;

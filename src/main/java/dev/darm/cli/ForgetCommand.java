@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.Confirmation;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.swarm.SwarmLoss;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Claim;
@@ -27,13 +28,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Has the swarm forget an entry of long-term memory. */
+/** Forgets an entry of long-term memory. */
 @Command(
         name = "forget",
         mixinStandardHelpOptions = true,
         description = {
-            "Has the swarm forget an entry of long-term memory, for good: when a quorum of heads consents, every node"
-                    + " destroys the key of its text. The chain keeps the hash and verifies as before.",
+            "Forgets an entry of long-term memory, for good: when a quorum of heads consents, every node"
+                    + " destroys the key of its text. The chain keeps the hash and verifies as before. A running swarm forgets the sentence too.",
             "The document that says it is not touched, and can still be read. The entry comes back only from a"
                     + " document of another name, or when an edit writes the sentence anew."
         },
@@ -102,9 +103,9 @@ final class ForgetCommand implements Callable<Integer> {
                 "Forgotten: %s, by the block at height %d. Nodes that are down do it when they catch up.%n",
                 Plural.of(done.path("commitments").size(), "body"),
                 done.path("height").asLong());
+        SwarmLoss.tell(done.path("swarm"), out);
         warnOfSources(entry, out);
         warnOfAdapters(api, out);
-        warnOfSwarm(api, out);
         return ExitCode.OK.code();
     }
 
@@ -120,19 +121,6 @@ final class ForgetCommand implements Callable<Integer> {
         out.println("An export of before still has it, and would bring it back.");
         out.println(
                 "The disks of the nodes keep its words in their journals for a time, and in the documents that were fed.");
-    }
-
-    private static void warnOfSwarm(NodeApi api, PrintWriter out) {
-        try {
-            if (api.get("/darm/swarm", Duration.ofSeconds(10))
-                    .path("phase")
-                    .asText()
-                    .equals("none")) return;
-            out.println(
-                    "The swarm keeps the text that it was started with, and `./darm ask` may give it as a guess; `./darm swarm stop --wipe` deletes it.");
-        } catch (Failure e) {
-            out.println("Whether a swarm has it too, `./darm swarm status` says.");
-        }
     }
 
     /** A model cannot unlearn. */
@@ -159,7 +147,7 @@ final class ForgetCommand implements Callable<Integer> {
         throw new Failure(
                 ExitCode.USAGE,
                 "long-term memory does not say '" + sentence
-                        + "' in these very words; expected an entry's id or its whole sentence, as `./darm recall` shows it"
+                        + "' in these very words; expected an entry's id or its whole sentence, as `./darm recall` shows it (a guess of the swarm takes `./darm swarm forget`)"
                         + having(sentence, api));
     }
 

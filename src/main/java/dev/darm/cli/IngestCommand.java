@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.NodeApi;

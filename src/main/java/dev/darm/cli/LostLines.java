@@ -1,5 +1,6 @@
 package dev.darm.cli;
 
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.gateway.port.Plural;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.TextCoverage;

@@ -3,12 +3,14 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.branch.AgentsBranch;
+import dev.darm.cli.conversion.FedInput;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import dev.darm.cli.deployment.Target;
+import dev.darm.cli.swarm.SwarmLoss;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Spec;
             "Takes out of memory whatever rests on one source alone: a document, a folder, or an agent with all that it told. What others say as"
                     + " well stays. The heads agree on it, and the blocks that say so are named. The node signs the withdrawal too, so that a block also proves it"
                     + " of what the heads had not agreed on.",
-            "Withdrawn texts stay readable in the chain's memory; \"forget\" destroys them."
+            "Withdrawn texts stay readable in the chain's memory; \"forget\" destroys them. A swarm that was started with the source forgets its sentences for good."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -83,6 +85,7 @@ final class WithdrawCommand implements Callable<Integer> {
         ObjectNode body = NodeApi.JSON.createObjectNode().put("source", source);
         PrintWriter out = spec.commandLine().getOut();
         JsonNode far = begin(api, body, out);
+        SwarmLoss.tell(far.path("swarm"), out);
         int documents = far.path("documents").asInt();
         String record = far.path("record").asText("");
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();

@@ -63,6 +63,20 @@ public final class DhtEntry implements Canonical {
         return written.isAfter(now) ? new DhtEntry(id, vector, value, fitness, now, reach, pinned) : this;
     }
 
+    /**
+     * A version without a value that replaces this one, the same on every node that makes it. It lies under the same keys, and has the least
+     * reach that allows that, so that it seldom takes another entry's place in a search.
+     */
+    public DhtEntry emptied() {
+        return new DhtEntry(
+                id, vector, new byte[0], fitness, written.plusMillis(1), narrow() ? 1 : Math.nextDown(NARROW), pinned);
+    }
+
+    /** Whether it has no value. */
+    public boolean isEmpty() {
+        return value.length == 0;
+    }
+
     public Hash id() {
         return id;
     }

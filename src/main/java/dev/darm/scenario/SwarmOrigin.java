@@ -65,7 +65,9 @@ public sealed interface SwarmOrigin {
     private static SwarmOrigin text(Section section, Path file) throws IOException {
         List<String> leftOut = new ArrayList<>();
         List<Lesson> lessons = SwarmDoor.lessons(
-                List.of(new SwarmPort.Source(String.valueOf(file.getFileName()), Files.readString(file))), leftOut);
+                List.of(new SwarmPort.Source(
+                        String.valueOf(file.getFileName()), Files.readString(file), Optional.empty())),
+                leftOut);
         if (lessons.isEmpty() || lessons.size() > SwarmHost.MOST_LESSONS)
             throw section.bad(
                     "text",

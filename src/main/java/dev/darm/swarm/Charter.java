@@ -10,12 +10,14 @@ import dev.darm.swarm.life.LifeRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All that the nodes of a swarm have in common.
  *
  * @param ancestor whose children the first agents are; empty when they are imported
  * @param kept lineages whose last agents never end; at most 64
+ * @param forgotten the {@linkplain dev.darm.swarm.answer.Lesson#mark marks} of sentences that it gives no more, ascending; at most 20,000
  */
 public record Charter(
         Founder founder,
@@ -24,7 +26,8 @@ public record Charter(
         Allotment allotment,
         Optional<Lineage> ancestor,
         List<Lineage> kept,
-        Stage stage)
+        Stage stage,
+        List<Long> forgotten)
         implements Canonical {
 
     /** The state of a swarm. Append only. */
@@ -37,22 +40,31 @@ public record Charter(
 
     private static final int MOST_KEPT = 64;
 
+    /** Added to the number of the stage where marks follow it; a charter without any has the bytes that earlier builds read. */
+    private static final int MARKS_FOLLOW = 0x80;
+
     public Charter {
         kept = List.copyOf(kept);
+        forgotten = List.copyOf(new TreeSet<>(forgotten));
+        if (forgotten.size() > SwarmHost.MOST_LESSONS)
+            throw new IllegalArgumentException("more than " + SwarmHost.MOST_LESSONS + " forgotten sentences");
         if (kept.size() > MOST_KEPT) throw new IllegalArgumentException("more than " + MOST_KEPT + " lineages to keep");
         if (ancestor.filter(Lineage::isLast).isPresent())
             throw new IllegalArgumentException("an ancestor of the last generation, which has no children");
     }
 
     public static Charter read(ByteReader from) {
-        return from.valid(() -> new Charter(
-                Founder.read(from),
-                KeySpace.read(from),
-                LifeRules.read(from),
-                Allotment.read(from),
-                from.bool() ? Optional.of(Lineage.read(from)) : Optional.empty(),
-                from.list(Lineage::read),
-                stage(from.u8())));
+        return from.valid(() -> {
+            Founder founder = Founder.read(from);
+            KeySpace keys = KeySpace.read(from);
+            LifeRules rules = LifeRules.read(from);
+            Allotment allotment = Allotment.read(from);
+            Optional<Lineage> ancestor = from.bool() ? Optional.of(Lineage.read(from)) : Optional.empty();
+            List<Lineage> kept = from.list(Lineage::read);
+            int stage = from.u8();
+            List<Long> forgotten = stage < MARKS_FOLLOW ? List.of() : from.list(ByteReader::i64);
+            return new Charter(founder, keys, rules, allotment, ancestor, kept, stage(stage % MARKS_FOLLOW), forgotten);
+        });
     }
 
     private static Stage stage(int number) {
@@ -69,7 +81,8 @@ public record Charter(
         allotment.write(to);
         to.bool(ancestor.isPresent());
         ancestor.ifPresent(one -> one.write(to));
-        to.list(kept).u8(stage.ordinal());
+        to.list(kept).u8(stage.ordinal() + (forgotten.isEmpty() ? 0 : MARKS_FOLLOW));
+        if (!forgotten.isEmpty()) to.list(forgotten, ByteWriter::i64);
     }
 
     boolean running() {
@@ -77,13 +90,22 @@ public record Charter(
     }
 
     Charter in(Stage now) {
-        return new Charter(founder, keys, rules, allotment, ancestor, kept, now);
+        return new Charter(founder, keys, rules, allotment, ancestor, kept, now, forgotten);
     }
 
     Charter keeping(Lineage lineage, boolean keep) {
         TreeSet<Lineage> now = new TreeSet<>(kept);
         if (keep) now.add(lineage);
         else now.remove(lineage);
-        return new Charter(founder, keys, rules, allotment, ancestor, List.copyOf(now), stage);
+        return new Charter(founder, keys, rules, allotment, ancestor, List.copyOf(now), stage, forgotten);
+    }
+
+    /** With these marks too. No swarm has more sentences than there is room for, so only made-up marks are cut off. */
+    Charter forgetting(List<Long> marks) {
+        List<Long> all = Stream.concat(forgotten.stream(), marks.stream())
+                .distinct()
+                .limit(SwarmHost.MOST_LESSONS)
+                .toList();
+        return new Charter(founder, keys, rules, allotment, ancestor, kept, stage, all);
     }
 }

@@ -12,6 +12,7 @@ import dev.darm.swarm.answer.SwarmRefusal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host's dealings with its part of the DHT: requests that wait for their replies, and the sentences that are still to be taught. A DHT whose
+ * A host's dealings with its part of the DHT: requests that wait for their replies, and the sentences that are still to be taught or erased. A DHT whose
  * store fails is started again after a while: that Cassandra is away must not stop a node's chain.
  */
 final class DhtDesk {
@@ -31,7 +32,7 @@ final class DhtDesk {
     private final ActorRef<Dht.Found> found;
     private final ActorRef<Dht.Stored> stored;
     private final Map<Long, Consumer<Optional<String>>> storing = new TreeMap<>();
-    private final Map<Long, ActorRef<SwarmReply>> scanning = new TreeMap<>();
+    private final Map<Long, Consumer<SwarmReply>> scanning = new TreeMap<>();
     private Optional<ActorRef<Dht.Command>> dht = Optional.empty();
     private SortedSet<String> online = new TreeSet<>();
     private int resting;
@@ -40,6 +41,7 @@ final class DhtDesk {
     private int taught;
     private boolean underWay;
     private String trouble = "";
+    private Erasure erasure = new Erasure(this, Set.of());
 
     DhtDesk(HostGround ground, long epoch, Charter charter) {
         this.ground = ground;
@@ -83,7 +85,7 @@ final class DhtDesk {
     private void refuseAll(String why) {
         for (long request : List.copyOf(storing.keySet())) stored(new Dht.Stored(request, Optional.of(why)));
         SwarmReply refused = new SwarmReply.Refused(SwarmRefusal.Kind.UNAVAILABLE.because(why, "another try later"));
-        scanning.values().forEach(replyTo -> replyTo.tell(refused));
+        scanning.values().forEach(waiting -> waiting.accept(refused));
         scanning.clear();
     }
 
@@ -121,8 +123,8 @@ final class DhtDesk {
         if (waiting != null) waiting.accept(reply.failure());
     }
 
-    void scan(Optional<Hash> after, ActorRef<SwarmReply> replyTo) {
-        scanning.put(++requests, replyTo);
+    void scan(Optional<Hash> after, Consumer<SwarmReply> then) {
+        scanning.put(++requests, then);
         tell(new Dht.Scan(
                 requests,
                 after,
@@ -131,8 +133,8 @@ final class DhtDesk {
     }
 
     void scanned(Dht.Scanned reply) {
-        ActorRef<SwarmReply> waiting = scanning.remove(reply.request());
-        if (waiting != null) waiting.tell(new SwarmReply.MemoryPage(reply.entries()));
+        Consumer<SwarmReply> waiting = scanning.remove(reply.request());
+        if (waiting != null) waiting.accept(new SwarmReply.MemoryPage(reply.entries()));
     }
 
     /** Stores the sentences page by page, until all are stored or one page fails; the next call goes on from there. */
@@ -157,6 +159,17 @@ final class DhtDesk {
             }
             teach();
         });
+    }
+
+    /** Begins to go through this node's entries, and to empty those of the sentences with these marks. */
+    void erase(Set<Long> marks) {
+        erasure.stop();
+        erasure = new Erasure(this, marks);
+    }
+
+    /** Goes on with that where it rests, as at its beginning and after a failure. */
+    void eraseOn() {
+        if (dht.isPresent()) erasure.goOn();
     }
 
     /** 0 when this node has nothing to teach. */

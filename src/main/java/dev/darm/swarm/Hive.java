@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -93,6 +94,7 @@ final class Hive {
         ground.folder().dropLessons(epoch, charter.stage() == Charter.Stage.FILLING);
         ground.folder().open(epoch, colonies::replay);
         colonies.keep(charter.kept());
+        forget(charter.forgotten());
         colonies.all().forEach(colony -> colony.residents().forEach(brood::add));
         if (charter.allotment().sizes().contains(ground.size()))
             charter.ancestor().ifPresent(this::settle);
@@ -129,7 +131,14 @@ final class Hive {
         }
     }
 
+    private void forget(List<Long> forgotten) {
+        Set<Long> marks = Set.copyOf(forgotten);
+        polls.forgottenAre(marks);
+        dht.erase(marks);
+    }
+
     void revised(Charter now) {
+        if (!now.forgotten().equals(charter.forgotten())) forget(now.forgotten());
         charter = now;
         ground.folder().dropLessons(epoch, now.stage() == Charter.Stage.FILLING);
         colonies.keep(now.kept());
@@ -174,6 +183,15 @@ final class Hive {
                 refusal -> replyTo.tell(new SwarmReply.Refused(refusal)));
     }
 
+    void pardon(SwarmCommand.Pardon pardon) {
+        polls.pardon(
+                pardon.question(),
+                ground.encoder(),
+                ground.world().nanoTime(),
+                ground.world().now(),
+                refusal -> pardon.replyTo().tell(SwarmReply.of(refusal)));
+    }
+
     void memorise(SwarmCommand.Memorise request) {
         // a swarm that lived in virtual time, or comes into it, brings dates of another clock
         Instant now = ground.world().now();
@@ -192,7 +210,7 @@ final class Hive {
                         ground.world().now(),
                         refusal -> replyTo.tell(SwarmReply.of(refusal)));
             case SwarmCommand.Adopt adopt -> adopt(adopt);
-            case SwarmCommand.ListMemories list -> dht.scan(list.after(), replyTo);
+            case SwarmCommand.ListMemories list -> dht.scan(list.after(), replyTo::tell);
             case SwarmCommand.ListAgents list -> {
                 List<Resident> page = colonies.page(list.device(), list.id(), SwarmReply.PAGE);
                 replyTo.tell(new SwarmReply.AgentPage(
@@ -254,6 +272,7 @@ final class Hive {
             case DEADLINES -> {
                 polls.tick(ground.world().nanoTime());
                 dht.teach();
+                dht.eraseOn();
             }
             case GOSSIP -> {
                 broker.tick();

@@ -53,6 +53,12 @@ public sealed interface SwarmCommand {
     /** Marks a lineage as one whose last agents never end, or takes the mark away. */
     record Keep(Lineage lineage, boolean keep, ActorRef<SwarmReply> replyTo) implements Request {}
 
+    /** Has all nodes forget the sentences with these {@linkplain Lesson#mark marks}, and the votes on them. */
+    record Forget(List<Long> marks, ActorRef<SwarmReply> replyTo) implements Request {}
+
+    /** Takes back the votes against the answers to a question. */
+    record Pardon(String question, ActorRef<SwarmReply> replyTo) implements Request {}
+
     /** Replied to with {@link SwarmReply.Seen}. With {@code count} this node counts its agents anew, which takes the longer the more they are. */
     record Look(boolean count, ActorRef<SwarmReply> replyTo) implements Request {}
 

@@ -178,9 +178,24 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                 ground.peers().tell(from, advert());
             }
             case SwarmCommand.EditionIs(String from, CharterEdition other) -> {
-                if (edition.admits(other)) take(other, from);
+                if (edition.admits(other)) take(withAllForgotten(other), from);
             }
         }
+    }
+
+    /** An edition that was made in ignorance of what this node has forgotten brings none of it back: a revision with all marks follows it. */
+    private CharterEdition withAllForgotten(CharterEdition later) {
+        if (later.epoch() != edition.epoch()
+                || later.charter().isEmpty()
+                || edition.charter().isEmpty()) return later;
+        Charter theirs = later.charter().get();
+        Charter joined = theirs.forgetting(edition.charter().get().forgotten());
+        return joined.forgotten().equals(theirs.forgotten())
+                ? later
+                : new CharterEdition(
+                        later.epoch(),
+                        CharterEdition.justAfter(later.revision(), ground.random()),
+                        Optional.of(joined));
     }
 
     private void onAdvert(SwarmCommand.Advert advert) {
@@ -220,6 +235,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                 if (hive != null && !hasMajority()) refuseAsMinority(keep, "may overrule this");
                 else revise(keep, charter -> charter.keeping(keep.lineage(), keep.keep()));
             }
+            case SwarmCommand.Forget forget -> revise(forget, charter -> charter.forgetting(forget.marks()));
+            case SwarmCommand.Pardon pardon -> hiveFor(pardon).ifPresent(one -> one.pardon(pardon));
             case SwarmCommand.Wipe wipe
             when pupil == null && edition.charter().isEmpty() && !hasMajority() ->
                 refuseAsMinority(wipe, "may have a swarm that this one knows nothing of");
@@ -365,7 +382,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                 trained.allotment(),
                 Optional.of(Lineage.FOUNDER),
                 List.of(),
-                Charter.Stage.FILLING);
+                Charter.Stage.FILLING,
+                List.of());
         take(new CharterEdition(epoch, 0, Optional.of(charter)), ground.node());
     }
 
@@ -380,7 +398,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                 allotment,
                 order.ancestor(),
                 kept,
-                Charter.Stage.FILLING);
+                Charter.Stage.FILLING,
+                saved.forgotten());
         take(new CharterEdition(epoch, 0, Optional.of(charter)), ground.node());
     }
 

@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.conversion.FedInput;
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.cli.deployment.FolderFiles;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.conversion.FedInput;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.Progress;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.cli.conversion.FileReading;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.LongProse;

@@ -40,8 +40,9 @@ class SwarmIT {
     @Test
     void aSwarmLearnsDividesAndComesBackFromAFile() throws Exception {
         Path text = Files.writeString(
-                temp.resolve("mill.md"),
-                "Pelwick mill grinds rye.\n\nPelwick mill has four sails.\n\nThe ferry leaves at noon.\n");
+                temp.resolve("mill.html"),
+                "<h1>Sights</h1><p>Pelwick mill grinds rye.<p>Pelwick mill has four sails.<p>The ferry leaves at noon.");
+        Path secret = Files.writeString(temp.resolve("safe.md"), "The code of the Harwick safe is 4821.\n");
         Path saved = temp.resolve("saved.swarm");
         try (LocalCluster cluster = LocalCluster.write(temp, 2, "")) {
             LocalCluster.ok(cluster.up());
@@ -51,15 +52,23 @@ class SwarmIT {
                             cluster,
                             "start",
                             text.toString(),
+                            secret.toString(),
                             "--set",
                             "agents=8",
                             "--set",
                             "threshold=1",
                             "--set",
                             "steps=20"))
-                    .contains("3 sentences", "The swarm runs");
+                    .contains("4 sentences", "The swarm runs");
 
             JsonNode first = guess(cluster, 1);
+            assertThat(first.path("heading").asText()).isEqualTo("Sights");
+            assertThat(swarm(cluster, "ask", "The code of the Harwick safe?")).contains("4821", secret.toString());
+            LocalCluster.ok(cluster.tell("ingest", secret.toString()));
+            assertThat(LocalCluster.ok(cluster.tell("withdraw", "--source", secret.toString(), "--timeout", "60"))
+                            .out())
+                    .contains("The swarm has forgotten 1 sentence.");
+            assertThat(swarm(cluster, "ask", "The code of the Harwick safe?")).startsWith("No answer");
             assertThat(cluster.tell(
                                     "explain",
                                     cluster.ask(1, "Who is there?").path("id").asText())
@@ -82,10 +91,12 @@ class SwarmIT {
                     .asText()
                     .matches("LTM|RRC"));
             assertThat(LocalCluster.ok(cluster.tell("forget", ferry, "--yes")).out())
-                    .contains("The swarm keeps the text");
+                    .contains("The swarm has forgotten 1 sentence.");
+            assertThat(cluster.ask(0, "When does the ferry leave?").has("unvalidated"))
+                    .isFalse();
 
             int agents = Integer.parseInt(swarm(cluster, "export", saved.toString())
-                    .replaceAll("(?s)Saved (\\d+) agents and 4 memories.*", "$1"));
+                    .replaceAll("(?s)Saved (\\d+) agents and 3 memories.*", "$1"));
             assertThat(swarm(cluster, "stop", "--wipe", "--yes")).contains("are deleted");
             Path damaged = Files.writeString(
                     temp.resolve("damaged.swarm"),
@@ -104,6 +115,9 @@ class SwarmIT {
                     .isEqualTo(agents)
                     .isGreaterThan(8);
             assertThat(guess(cluster, 1).path("text").asText()).isEqualTo(better);
+            swarm(cluster, "feedback", "--undo", QUESTION);
+            swarm(cluster, "forget", better, "--yes");
+            await().atMost(PATIENCE).until(() -> guess(cluster, 1).path("text").equals(first.path("text")));
 
             String fittest = cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText();
             assertThat(swarm(cluster, "top")).contains("fitness");

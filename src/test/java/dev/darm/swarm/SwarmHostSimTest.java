@@ -22,7 +22,9 @@ import dev.darm.swarm.genome.Lineage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -132,6 +134,83 @@ class SwarmHostSimTest {
             }
 
             assertThat(given).doesNotHaveDuplicates().endsWith("");
+        }
+    }
+
+    private List<String> stored(SimulatedCluster cluster, String node) {
+        return ((SwarmReply.MemoryPage)
+                        tell(cluster, node, replyTo -> new SwarmCommand.ListMemories(node, Optional.empty(), replyTo)))
+                .entries().stream()
+                        .flatMap(entry -> Lesson.in(entry).stream())
+                        .map(Lesson::text)
+                        .toList();
+    }
+
+    private void forget(SimulatedCluster cluster, String node, String sentence) {
+        assertThat(tell(cluster, node, replyTo -> new SwarmCommand.Forget(List.of(Lesson.markOf(sentence)), replyTo)))
+                .isEqualTo(new SwarmReply.Done());
+    }
+
+    @Test
+    void aForgottenSentenceLeavesEveryNodeWithItsVotesAlsoOneThatWasAwayAndALateVoteBringsNothingBack() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            SwarmAnswer liked = ask(cluster.run(WHILE), "n0");
+            tell(cluster, "n0", replyTo -> new SwarmCommand.Judge(liked.id(), true, replyTo));
+            SwarmAnswer late = ask(cluster, "n1");
+            assertThat(late.text()).isEqualTo(liked.text());
+            cluster.run(Duration.ofSeconds(1)).crash("n2");
+
+            forget(cluster, "n0", liked.text().toUpperCase(Locale.ROOT));
+            assertThat(ask(cluster, "n0").text()).contains("Pelwick").isNotEqualTo(liked.text());
+            tell(cluster.run(WHILE), "n1", replyTo -> new SwarmCommand.Judge(late.id(), true, replyTo));
+            restart(cluster, List.of("n2"));
+
+            for (String node : NODES) {
+                assertThat(ask(cluster, node).text()).contains("Pelwick").isNotEqualTo(liked.text());
+                assertThat(stored(cluster, node)).hasSize(TEXT.size() - 1).doesNotContain(liked.text());
+            }
+        }
+    }
+
+    @Test
+    void whatBothSidesOfACutForgetStaysForgotten() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            cluster.run(WHILE).isolate("n2");
+            cluster.run(Duration.ofSeconds(12));
+            forget(cluster, "n2", TEXT.get(0).text());
+            forget(cluster, "n0", TEXT.get(1).text());
+            cluster.crash("n2");
+            cluster.heal();
+            restart(cluster, List.of("n2"));
+
+            for (String node : NODES) {
+                assertThat(look(cluster, node).edition().charter().orElseThrow().forgotten())
+                        .containsExactlyInAnyOrder(
+                                TEXT.get(0).mark(), TEXT.get(1).mark());
+                assertThat(stored(cluster, node)).hasSize(TEXT.size() - 2);
+            }
+        }
+    }
+
+    @Test
+    void aThumbDownIsTakenBackAtAnyNode() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            Function<ActorRef<SwarmReply>, SwarmCommand> undo =
+                    replyTo -> new SwarmCommand.Pardon("the pelwick mill", replyTo);
+            assertThat(tell(cluster.run(WHILE), "n1", undo)).asString().contains("no answer of the swarm");
+            for (int i = 0; i < SETTINGS.polls().responses(); i++) {
+                String id = ask(cluster, "n0").id();
+                tell(cluster, "n0", replyTo -> new SwarmCommand.Judge(id, false, replyTo));
+            }
+            assertThat(ask(cluster, "n2").text()).isEmpty();
+
+            assertThat(tell(cluster, "n1", undo)).isEqualTo(new SwarmReply.Done());
+
+            assertThat(ask(cluster, "n2").text()).contains("Pelwick");
+            assertThat(tell(cluster, "n0", undo)).asString().contains("no answer of the swarm");
         }
     }
 

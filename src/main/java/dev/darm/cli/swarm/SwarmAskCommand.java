@@ -27,6 +27,7 @@ final class SwarmAskCommand extends SwarmSubcommand {
     @Override
     void run(SwarmApi swarm, PrintWriter out) {
         JsonNode answer = swarm.post("/ask", SwarmApi.object().put("question", String.join(" ", words)));
+        String heading = answer.path("heading").asText();
         if (json) out.println(answer.toPrettyString());
         else if (answer.path("text").asText().isEmpty())
             out.println("No answer: no sentence of the swarm comes near this, or all that do were voted down.");
@@ -35,13 +36,14 @@ final class SwarmAskCommand extends SwarmSubcommand {
                     Locale.ROOT,
                     """
                 %s
-                  topic       %s
+                  topic       %s%s
                   support     unvalidated; similarity to the question %.2f; %d agents were asked
                   latency     %.1f ms
                   feedback    ./darm swarm feedback %s up|down
                 """,
                     answer.path("text").asText(),
                     answer.path("topic").asText(),
+                    heading.isEmpty() ? "" : " (" + heading + ")",
                     answer.path("similarity").asDouble(),
                     answer.path("agents").asInt(),
                     answer.path("latencyMs").asDouble(),

@@ -14,10 +14,17 @@ import picocli.CommandLine.Command;
             "No quorum validates their answers; `darm ask` is the memory that nodes agree on."
         },
         subcommands = {
-            SwarmStartCommand.class, SwarmAskCommand.class, SwarmFeedbackCommand.class, SwarmStatusCommand.class,
-                    SwarmTopCommand.class,
-            SwarmLineageCommand.class, SwarmKeepCommand.class, SwarmExportCommand.class, SwarmImportCommand.class,
-                    SwarmStopCommand.class
+            SwarmStartCommand.class,
+            SwarmAskCommand.class,
+            SwarmFeedbackCommand.class,
+            SwarmForgetCommand.class,
+            SwarmStatusCommand.class,
+            SwarmTopCommand.class,
+            SwarmLineageCommand.class,
+            SwarmKeepCommand.class,
+            SwarmExportCommand.class,
+            SwarmImportCommand.class,
+            SwarmStopCommand.class
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -31,6 +38,6 @@ public final class SwarmCommands implements Callable<Integer> {
     public Integer call() {
         throw new Failure(
                 ExitCode.USAGE,
-                "expected one of: darm swarm start, ask, feedback, status, top, lineage, keep, export, import, stop");
+                "expected one of: darm swarm start, ask, feedback, forget, status, top, lineage, keep, export, import, stop");
     }
 }

@@ -3,13 +3,13 @@ package dev.darm.cli.swarm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.conversion.FedInput;
+import dev.darm.cli.conversion.FileReading;
+import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.Failure;
-import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.node.ExitCode;
-import dev.darm.node.files.Reason;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,13 +39,10 @@ final class SwarmStartCommand extends SwarmSubcommand {
     /** More than 20,000 sentences take, and less than a node takes in one request. */
     private static final long MOST_BYTES = 6 << 20;
 
-    private static final Pattern TEXT = Pattern.compile("(?i).*\\.(md|markdown|txt|adoc|asciidoc|rst)");
-
     @Parameters(
             paramLabel = "FOUNDER",
             arity = "0..*",
-            description =
-                    "Files or folders of Markdown, AsciiDoc, reStructuredText or plain text; or one file of `swarm export`.")
+            description = "Files or folders, in any format that `darm ingest` reads; or one file of `swarm export`.")
     List<Path> paths = List.of();
 
     @Option(
@@ -71,6 +66,9 @@ final class SwarmStartCommand extends SwarmSubcommand {
             })
     Map<String, String> settings = new TreeMap<>();
 
+    /** Of the texts that were read so far. */
+    private long bytes;
+
     @Override
     void run(SwarmApi swarm, PrintWriter out) {
         if (paths.size() == 1 && new SwarmFile(paths.getFirst()).isOne())
@@ -89,24 +87,21 @@ final class SwarmStartCommand extends SwarmSubcommand {
         ObjectNode order = SwarmApi.object();
         settings.forEach(order.putObject("settings")::put);
         ArrayNode sources = order.putArray("sources");
-        long bytes = 0;
-        for (Path file : files(out)) {
-            try {
-                bytes += Files.size(file);
-                if (bytes > MOST_BYTES)
-                    throw new Failure(
-                            ExitCode.BAD_INPUT,
-                            "more than 6 MiB of text with " + file + "; expected at most 20,000 sentences");
-                String text = Files.readString(file);
-                sources.addObject()
-                        .put("name", String.valueOf(file.getFileName()))
-                        .put("text", text);
-            } catch (CharacterCodingException e) {
-                out.println("Left out " + file + ": it is no text in UTF-8");
-            } catch (IOException e) {
-                throw new Failure(ExitCode.NO_INPUT, "cannot read " + file + ": " + Reason.of(e));
+        try (FileReading reading = new FileReading()) {
+            for (FedInput input : inputs(out)) {
+                try {
+                    reading.read(
+                            input,
+                            text -> add(text, sources),
+                            rest -> out.println("Not read in " + input.uri() + ": " + rest.words()));
+                } catch (NotConverted e) {
+                    out.println("Left out " + input.uri() + ": " + e.reason());
+                }
             }
         }
+        if (sources.isEmpty())
+            throw new Failure(
+                    ExitCode.BAD_INPUT, "there is no text to learn from; expected files that `./darm ingest` reads");
         // chooses the node, which is then given time to hear of the others
         swarm.status();
         JsonNode begun = swarm.post("/start", order);
@@ -117,23 +112,22 @@ final class SwarmStartCommand extends SwarmSubcommand {
                 begun.path("sentences").asInt());
     }
 
-    private List<Path> files(PrintWriter out) {
-        List<Path> files = new ArrayList<>();
+    private void add(FileReading.Text text, ArrayNode sources) {
+        bytes += text.text().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MOST_BYTES)
+            throw new Failure(
+                    ExitCode.BAD_INPUT,
+                    "more than 6 MiB of text with " + text.uri() + "; expected at most 20,000 sentences");
+        ObjectNode source = sources.addObject().put("name", text.uri()).put("text", text.text());
+        text.format().ifPresent(format -> source.put("format", format));
+    }
+
+    private List<FedInput> inputs(PrintWriter out) {
+        List<FedInput> inputs = new ArrayList<>();
         for (Path path : paths) {
-            if (!Files.isDirectory(path)) {
-                files.add(path);
-                continue;
-            }
-            Set<Path> all = FolderFiles.below(path).files().keySet();
-            List<Path> texts = all.stream()
-                    .filter(file -> TEXT.matcher(file.toString()).matches())
-                    .toList();
-            if (texts.size() < all.size())
-                out.printf(
-                        "Left out %d of %d files in %s: only .md, .txt, .adoc and .rst are read%n",
-                        all.size() - texts.size(), all.size(), path);
-            files.addAll(texts);
+            if (Files.isRegularFile(path)) inputs.add(FedInput.of(path, true));
+            else FedInput.below(path, out).files().keySet().forEach(file -> inputs.add(FedInput.of(file, false)));
         }
-        return files;
+        return inputs;
     }
 }

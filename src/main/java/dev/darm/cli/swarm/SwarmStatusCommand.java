@@ -41,7 +41,7 @@ final class SwarmStatusCommand extends SwarmSubcommand {
                 bars(all.path("histogram")));
         out.printf(
                 Locale.ROOT,
-                "  answers     %,d since the nodes started; %,d had feedback, %,d of them good%n",
+                "  answers     %,d since this swarm or its nodes started; %,d had feedback, %,d of them good%n",
                 all.path("answers").asLong(),
                 all.path("judged").asLong(),
                 all.path("liked").asLong());
@@ -66,7 +66,8 @@ final class SwarmStatusCommand extends SwarmSubcommand {
         status.path("kept").forEach(lineage -> out.println("  kept        " + lineage.asText()));
         all.path("refused")
                 .properties()
-                .forEach(kind -> out.println("  refused     " + kind.getValue() + " × " + kind.getKey()));
+                .forEach(kind -> out.println(
+                        "  refused     " + kind.getValue() + " × " + kind.getKey() + " since the nodes started"));
     }
 
     static String headline(JsonNode status) {

@@ -27,9 +27,10 @@ final class SwarmStopCommand extends SwarmSubcommand {
     void run(SwarmApi swarm, PrintWriter out) {
         if (wipe && !yes && !Confirmation.given("Delete all agents and memories of the swarm?", out))
             throw new Failure(ExitCode.USAGE, "nothing was deleted; expected yes, or --yes");
+        boolean hadOne = !swarm.status().path("phase").asText().equals("none");
         swarm.post("/stop", SwarmApi.object().put("wipe", wipe));
         out.println(
-                wipe
+                wipe && hadOne
                         ? "The agents and memories of the swarm are deleted; nodes that are away follow when they come back."
                         : SwarmStatusCommand.headline(swarm.status()));
     }

@@ -78,6 +78,7 @@ public enum Endpoint {
     SWARM_STOP("POST", "/darm/swarm/stop", Right.OPERATE),
     SWARM_ASK("POST", "/darm/swarm/ask", Right.READ),
     SWARM_FEEDBACK("POST", "/darm/swarm/feedback", Right.OPERATE),
+    SWARM_FORGET("POST", "/darm/swarm/forget", Right.FORGET),
     SWARM_LINEAGE("GET", "/darm/swarm/lineage", Right.READ),
     SWARM_KEEP("POST", "/darm/swarm/keep", Right.OPERATE),
     SWARM_EXPORT("GET", "/darm/swarm/export", Right.OPERATE),

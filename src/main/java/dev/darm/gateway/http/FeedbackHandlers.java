@@ -21,6 +21,8 @@ final class FeedbackHandlers {
     static final String BODY =
             OF_ANSWER + ", or \"claim\" with the id of one instead of \"answer\", or {\"undo\": \"<question>\"}";
 
+    static final String OF_SWARM = OF_ANSWER + ", or {\"undo\": \"<question>\"}";
+
     /** Characters of a question that is looked at. */
     static final int LONGEST = 10_000;
 
@@ -44,16 +46,23 @@ final class FeedbackHandlers {
     }
 
     private static CompletionStage<HttpResponse> undo(GatewayPort port, Caller caller, ObjectNode object) {
-        Json.onlyFields(object, List.of("undo"), BODY);
         requireNoAgent(caller);
-        String question = Json.text(object, "undo", BODY);
-        if (question.length() > LONGEST) throw Refusal.badRequest("too-long", "that is no question", BODY);
+        String question = questionToUndo(object, BODY);
         return port.pardon(question).thenApply(thumbs -> {
             if (thumbs == 0)
                 throw Refusal.notFound(
-                        "no-thumb", "no answer to this question was called wrong", "the question as it was asked");
+                        "no-thumb",
+                        "no answer of memory to this question was called wrong",
+                        "the question as it was asked; for a guess of the swarm `./darm swarm feedback --undo`");
             return Replies.json(Map.of("undone", thumbs));
         });
+    }
+
+    private static String questionToUndo(ObjectNode object, String expected) {
+        Json.onlyFields(object, List.of("undo"), expected);
+        String question = Json.text(object, "undo", expected);
+        if (question.length() > LONGEST) throw Refusal.badRequest("too-long", "that is no question", expected);
+        return question;
     }
 
     /** An agent believes what it reads, so its thumbs weaken nothing. */
@@ -75,7 +84,9 @@ final class FeedbackHandlers {
     }
 
     static CompletionStage<?> ofSwarm(SwarmPort swarm, ObjectNode object) {
-        return swarm.feedback(Json.text(object, "answer", OF_ANSWER), vote(object, "answer", OF_ANSWER) == Vote.UP);
+        if (object.has("undo"))
+            return swarm.pardon(questionToUndo(object, OF_SWARM).strip());
+        return swarm.feedback(Json.text(object, "answer", OF_SWARM), vote(object, "answer", OF_SWARM) == Vote.UP);
     }
 
     private static Vote vote(ObjectNode object, String on, String expected) {

@@ -80,10 +80,6 @@ final class Handlers {
     /** Bytes of the text of the largest evidence: two statements and two signatures. */
     private static final int MAX_EVIDENCE = 4_096;
 
-    private static final String FORGET_BODY =
-            "{\"id\": \"<commitment or claim id>\", \"reason\": \"requested\", \"personal\", \"confidential\" or"
-                    + " \"legal\"}";
-
     private final ActorSystem system;
     private final GatewayDoor door;
     private final GatewaySettings settings;
@@ -125,7 +121,9 @@ final class Handlers {
                 body(request, bodyLimit(FeedbackHandlers.LONGEST), FeedbackHandlers.BODY)
                         .thenCompose(body -> FeedbackHandlers.feedback(port(), askers, caller, body.toArray()));
             case MEMORY -> memory(request.getUri().query());
-            case FORGET -> body(request, bodyLimit(256), FORGET_BODY).thenCompose(this::forget);
+            case FORGET ->
+                body(request, bodyLimit(256), ProvenanceHandlers.FORGET_BODY)
+                        .thenCompose(body -> ProvenanceHandlers.forget(door, body.toArray()));
             case MEMORY_EXPORT ->
                 ProvenanceHandlers.export(port().provenance(), request.getUri().query());
             case MEMORY_STANDINGS ->
@@ -174,7 +172,7 @@ final class Handlers {
             case RETRACT -> described(request, body -> ProvenanceHandlers.retract(port().provenance(), caller, body));
             case WITHDRAW ->
                 body(request, bodyLimit(4_096), ProvenanceHandlers.WITHDRAW_BODY)
-                        .thenCompose(body -> ProvenanceHandlers.withdraw(port().provenance(), caller, body.toArray()));
+                        .thenCompose(body -> ProvenanceHandlers.withdraw(door, caller, body.toArray()));
             case CHAIN -> port().chain().thenApply(Replies::json);
             case CHAIN_VERIFY -> port().verifyChain().thenApply(Replies::json);
             case CHECK_PROOF ->
@@ -218,7 +216,13 @@ final class Handlers {
             case SWARM_STOP -> swarm(request, bodyLimit(64), SwarmHandlers.STOP, SwarmHandlers::stop);
             case SWARM_ASK -> swarm(request, bodyLimit(settings.maxQuestionSize()), SwarmHandlers.ASK, this::askSwarm);
             case SWARM_FEEDBACK ->
-                swarm(request, bodyLimit(256), FeedbackHandlers.OF_ANSWER, FeedbackHandlers::ofSwarm);
+                swarm(
+                        request,
+                        bodyLimit(FeedbackHandlers.LONGEST),
+                        FeedbackHandlers.OF_SWARM,
+                        FeedbackHandlers::ofSwarm);
+            case SWARM_FORGET ->
+                swarm(request, bodyLimit(FeedbackHandlers.LONGEST), SwarmHandlers.FORGET, SwarmHandlers::forget);
             case SWARM_LINEAGE -> swarm().lineage().thenApply(Replies::json);
             case SWARM_KEEP -> swarm(request, settings.maxBodySize(), SwarmHandlers.KEEP, SwarmHandlers::keep);
             case SWARM_EXPORT ->
@@ -461,17 +465,6 @@ final class Handlers {
         ObjectNode object = Json.object(body.toArray(), EVIDENCE_BODY);
         Json.onlyFields(object, List.of("evidence"), EVIDENCE_BODY);
         return port().accuse(Json.text(object, "evidence", EVIDENCE_BODY)).thenApply(Replies::json);
-    }
-
-    private CompletionStage<HttpResponse> forget(ByteString body) {
-        ObjectNode object = Json.object(body.toArray(), FORGET_BODY);
-        Json.onlyFields(object, List.of("id", "reason"), FORGET_BODY);
-        String id = Json.text(object, "id", FORGET_BODY);
-        String word = object.has("reason") ? Json.text(object, "reason", FORGET_BODY) : "requested";
-        for (GatewayPort.Reason reason : GatewayPort.Reason.values())
-            if (reason.name().equalsIgnoreCase(word))
-                return port().forget(id, reason).thenApply(Replies::json);
-        throw Refusal.badRequest("bad-reason", "there is no reason '" + word + "'", FORGET_BODY);
     }
 
     private CompletionStage<HttpResponse> ingest(HttpRequest request) {

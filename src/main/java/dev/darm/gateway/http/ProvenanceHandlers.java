@@ -6,22 +6,30 @@ import akka.japi.Pair;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.Caller;
+import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.ProvenancePort;
 import dev.darm.gateway.port.ProvenancePort.ReplacedView;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.Right;
+import dev.darm.gateway.port.SwarmPort;
 import dev.darm.memory.claim.AgentSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The endpoints for what agents tell, and for who said what. */
 final class ProvenanceHandlers {
 
+    static final String FORGET_BODY =
+            "{\"id\": \"<commitment or claim id>\", \"reason\": \"requested\", \"personal\", \"confidential\" or"
+                    + " \"legal\"}";
     static final String WITHDRAW_BODY =
             "{\"source\": \"…\"}: a document, a folder that ends with /, or agent:<name>, as answers name their sources";
 
@@ -94,14 +102,45 @@ final class ProvenanceHandlers {
     }
 
     /** An agent may withdraw what it told itself; for the rest it needs the right to forget. */
-    static CompletionStage<HttpResponse> withdraw(ProvenancePort port, Caller caller, byte[] body) {
+    static CompletionStage<HttpResponse> withdraw(GatewayDoor door, Caller caller, byte[] body) {
         ObjectNode object = Json.object(body, WITHDRAW_BODY);
         Json.onlyFields(object, List.of("source"), WITHDRAW_BODY);
         String source = Json.text(object, "source", WITHDRAW_BODY).strip();
         if (source.isEmpty() || source.equals("/") || source.equals(AgentSource.SCHEME))
             throw Refusal.badRequest("bad-source", "the source is '" + source + "'", WITHDRAW_BODY);
         requireOwn(source, caller);
-        return port.withdraw(source).thenApply(Replies::json);
+        return door.port()
+                .provenance()
+                .withdraw(source)
+                // a request that empties nothing only looks how far the heads are, and no swarm has words of agents
+                .thenCompose(done -> SwarmHandlers.alsoInSwarm(
+                        done,
+                        door.swarm().filter(any -> done.documents() > 0 && !source.startsWith(AgentSource.SCHEME)),
+                        swarm -> swarm.forgetSource(source)))
+                .thenApply(Replies::json);
+    }
+
+    /** Forgets an entry of long-term memory, and its sentence in a swarm. */
+    static CompletionStage<HttpResponse> forget(GatewayDoor door, byte[] body) {
+        ObjectNode object = Json.object(body, FORGET_BODY);
+        Json.onlyFields(object, List.of("id", "reason"), FORGET_BODY);
+        String id = Json.text(object, "id", FORGET_BODY);
+        String word = object.has("reason") ? Json.text(object, "reason", FORGET_BODY) : "requested";
+        GatewayPort.Reason reason = Arrays.stream(GatewayPort.Reason.values())
+                .filter(one -> one.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> Refusal.badRequest("bad-reason", "there is no reason '" + word + "'", FORGET_BODY));
+        GatewayPort port = door.port();
+        Optional<SwarmPort> swarm = door.swarm();
+        if (swarm.isEmpty()) return port.forget(id, reason).thenApply(Replies::json);
+        // afterwards nobody knows its text
+        return port.memoryEntry(id)
+                .thenCompose(entry -> port.forget(id, reason)
+                        .thenCompose(done -> SwarmHandlers.alsoInSwarm(
+                                done,
+                                swarm.filter(any -> entry.isPresent()),
+                                one -> one.forgetSentence(entry.orElseThrow().text()))))
+                .thenApply(Replies::json);
     }
 
     /** Takes the same right as {@link #withdraw}. */

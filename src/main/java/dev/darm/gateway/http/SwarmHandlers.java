@@ -2,15 +2,20 @@ package dev.darm.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** The endpoints of the swarm: they read requests for a {@link SwarmPort}. */
 final class SwarmHandlers {
@@ -21,6 +26,7 @@ final class SwarmHandlers {
             "{\"charter\": \"…\", \"ancestor\": \"7.2\", \"settings\": {…}}, then each {\"piece\": \"…\", \"first\": 0}, then {\"complete\": true}";
     static final String STOP = "{\"wipe\": false}";
     static final String KEEP = "{\"lineage\": \"7.2\", \"keep\": true}";
+    static final String FORGET = "{\"sentence\": \"…\"} or {\"source\": \"notes/old.md\"}";
     static final String ASK = "{\"question\": \"…\"}";
 
     private SwarmHandlers() {}
@@ -32,7 +38,8 @@ final class SwarmHandlers {
         for (JsonNode source : body.path("sources")) {
             if (!(source instanceof ObjectNode one))
                 throw Refusal.badRequest("bad-source", "a source is no object", START);
-            sources.add(new SwarmPort.Source(Json.text(one, "name", START), Json.text(one, "text", START)));
+            sources.add(
+                    new SwarmPort.Source(Json.text(one, "name", START), Json.text(one, "text", START), format(one)));
         }
         return port.found(sources, settings(body, START));
     }
@@ -59,6 +66,52 @@ final class SwarmHandlers {
     static CompletionStage<?> keep(SwarmPort port, ObjectNode body) {
         Json.onlyFields(body, List.of("lineage", "keep"), KEEP);
         return port.keep(Json.text(body, "lineage", KEEP), Json.flag(body, "keep", true, KEEP));
+    }
+
+    static CompletionStage<?> forget(SwarmPort port, ObjectNode body) {
+        String field = body.has("source") ? "source" : "sentence";
+        Json.onlyFields(body, List.of(field), FORGET);
+        String what = Json.text(body, field, FORGET).strip();
+        if (what.isEmpty() || what.equals("/") || what.length() > FeedbackHandlers.LONGEST)
+            throw Refusal.badRequest("bad-" + field, "that is no " + field, FORGET);
+        return body.has("source") ? port.forgetSource(what) : port.forgetSentence(what);
+    }
+
+    /**
+     * The {@code reply} of memory, which has lost something, once the swarm has forgotten that too: else {@code ask} would go on giving it as a
+     * guess. Its field {@code swarm} tells of what the swarm had, or of why it could not be asked.
+     */
+    static CompletionStage<Object> alsoInSwarm(
+            Object reply, Optional<SwarmPort> swarm, Function<SwarmPort, CompletionStage<SwarmPort.Forgotten>> forget) {
+        if (swarm.isEmpty()) return CompletableFuture.completedStage(reply);
+        return forget.apply(swarm.get()).handle((forgotten, failure) -> {
+            if (failure != null) {
+                Throwable why = failure instanceof CompletionException && failure.getCause() != null
+                        ? failure.getCause()
+                        : failure;
+                return Json.with(
+                        reply,
+                        "swarm",
+                        Map.of(
+                                "trouble",
+                                why instanceof Refusal
+                                        ? String.valueOf(why.getMessage())
+                                        : "it did not answer in time"));
+            }
+            return forgotten.sentences() == 0 && forgotten.away().isEmpty()
+                    ? reply
+                    : Json.with(reply, "swarm", forgotten);
+        });
+    }
+
+    private static Optional<GatewayPort.Format> format(ObjectNode source) {
+        if (!source.has("format")) return Optional.empty();
+        String word = Json.text(source, "format", START);
+        return Optional.of(Arrays.stream(GatewayPort.Format.values())
+                .filter(format -> format.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> Refusal.badRequest(
+                        "bad-format", "there is no format '" + word + "'", "markdown, text or jsonl")));
     }
 
     private static Map<String, String> settings(ObjectNode body, String expected) {

@@ -61,7 +61,7 @@ final class DocumentIntake {
                     new ByteArrayInputStream(bytes),
                     time,
                     limits,
-                    feed.format().map(DocumentIntake::format));
+                    feed.format().map(Format::forReader));
         } catch (IOException e) {
             throw new UncheckedIOException("bytes in memory can be read", e);
         } catch (IllegalArgumentException e) {
@@ -71,14 +71,6 @@ final class DocumentIntake {
             case DocumentReader.Unreadable(String reason) ->
                 CompletableFuture.completedFuture(Receipt.skipped(feed.uri(), reason));
             case DocumentReader.Readable readable -> take(feed, readable);
-        };
-    }
-
-    private static DocumentReader.Format format(Format format) {
-        return switch (format) {
-            case MARKDOWN -> DocumentReader.Format.MARKDOWN;
-            case TEXT -> DocumentReader.Format.TEXT;
-            case JSONL -> DocumentReader.Format.JSON_LINES;
         };
     }
 

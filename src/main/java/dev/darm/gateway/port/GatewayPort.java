@@ -5,6 +5,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import dev.darm.ledger.chain.LogQuestion;
 import dev.darm.memory.claim.FedNames;
+import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.model.ModelTerms;
 import java.time.Instant;
@@ -168,7 +169,15 @@ public interface GatewayPort {
         /** Paragraphs between blank lines. */
         TEXT,
         /** One JSON object a line: {@code text}, or {@code subject}, {@code relation} and {@code object}. */
-        JSONL
+        JSONL;
+
+        public DocumentReader.Format forReader() {
+            return switch (this) {
+                case MARKDOWN -> DocumentReader.Format.MARKDOWN;
+                case TEXT -> DocumentReader.Format.TEXT;
+                case JSONL -> DocumentReader.Format.JSON_LINES;
+            };
+        }
     }
 
     /**

@@ -11,8 +11,16 @@ import java.util.concurrent.CompletionStage;
  */
 public interface SwarmPort {
 
-    /** A text to learn from; the ending of its name tells its format. */
-    record Source(String name, String text) {}
+    /** A text to learn from; without a format the ending of its name tells it. */
+    record Source(String name, String text, Optional<GatewayPort.Format> format) {}
+
+    /**
+     * The result of forgetting.
+     *
+     * @param sentences that the swarm had, and gives no more
+     * @param away the nodes that were out of reach: they forget these too when they are back, but a sentence that only they hold was not found
+     */
+    record Forgotten(int sentences, List<String> away) {}
 
     /** Its state, figures, niches, fittest agents and past. */
     CompletionStage<?> status();
@@ -52,6 +60,15 @@ public interface SwarmPort {
     CompletionStage<Optional<Object>> guess(String question);
 
     CompletionStage<?> feedback(String answer, boolean good);
+
+    /** Takes back the votes against the answers to a question. */
+    CompletionStage<?> pardon(String question);
+
+    /** Has it forget a sentence and the votes on it, for as long as this swarm lives. Reads all entries of the DHT. */
+    CompletionStage<Forgotten> forgetSentence(String sentence);
+
+    /** The same for all sentences of a document or folder, named as at its start. */
+    CompletionStage<Forgotten> forgetSource(String source);
 
     /** The tree of the living agents. */
     CompletionStage<?> lineage();

@@ -104,6 +104,16 @@ public final class DocumentReader {
         }
     }
 
+    /** Reads a text without a time within the default limits, as {@code format} or as what it looks like. A bad name makes it unreadable. */
+    public static Reading read(String uri, String text, Optional<Format> format) {
+        try {
+            InputStream in = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+            return read(uri, in, Instant.EPOCH, Limits.DEFAULT, format);
+        } catch (IOException | IllegalArgumentException e) {
+            return new Unreadable(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Reads a stream to its end, or as far as the first thing that makes it unreadable; the caller closes it. */
     public static Reading read(String uri, InputStream in, Instant time, Limits limits) throws IOException {
         return read(uri, in, time, limits, Optional.empty());

@@ -98,7 +98,8 @@ public record SavedSwarm(Path file) {
             try {
                 return text == null ? JSON.missingNode() : JSON.readTree(text);
             } catch (JsonProcessingException e) {
-                throw new Damaged(file, "is cut short or damaged in line " + line);
+                throw new Damaged(
+                        file, line == 1 && !isOne() ? "is no saved swarm" : "is cut short or damaged in line " + line);
             }
         }
 

@@ -13,8 +13,11 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.actor.Peers;
 import dev.darm.dht.DhtSettings;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.CorpusStatistics;
 import dev.darm.memory.encoding.DocumentReader;
@@ -32,9 +35,7 @@ import dev.darm.swarm.answer.SwarmRefusal;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.MemoryVector;
 import dev.darm.swarm.life.LifeRules;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class SwarmDoor implements SwarmPort {
     private final List<String> fleet;
     private final Config darm;
     private final SwarmExport export = new SwarmExport(this);
+    private final SwarmForgetting forgetting = new SwarmForgetting(this, export);
 
     private SwarmDoor(ActorRef<SwarmCommand> host, ActorSystem<?> system, List<String> fleet, Config darm) {
         this.host = host;
@@ -150,21 +152,27 @@ public final class SwarmDoor implements SwarmPort {
     public static List<Lesson> lessons(List<SwarmPort.Source> sources, List<String> leftOut) {
         Map<String, Lesson> lessons = new LinkedHashMap<>();
         for (SwarmPort.Source source : sources) {
-            String topic = source.name().substring(Math.max(0, source.name().length() - Lesson.LONGEST_TOPIC));
-            for (String sentence : sentences(source, leftOut)) {
+            for (ExtractedClaim claim : claims(source, leftOut)) {
+                String sentence = claim.claim().text();
                 if (sentence.length() <= Lesson.LONGEST_TEXT)
-                    lessons.putIfAbsent(sentence, new Lesson(topic, sentence));
-                else leftOut.add(source.name() + ": a sentence of more than " + Lesson.LONGEST_TEXT + " characters");
+                    lessons.putIfAbsent(sentence, new Lesson(topic(source.name()), sentence).below(claim.heading()));
+                else
+                    leftOut.add("one sentence of %s, line %d: it has more than %d characters"
+                            .formatted(source.name(), claim.source().line(), Lesson.LONGEST_TEXT));
             }
         }
         return List.copyOf(lessons.values());
     }
 
-    private static List<String> sentences(SwarmPort.Source source, List<String> leftOut) {
+    private static String topic(String name) {
+        return name.substring(Math.max(0, name.length() - Lesson.LONGEST_TOPIC));
+    }
+
+    private static List<ExtractedClaim> claims(SwarmPort.Source source, List<String> leftOut) {
         if (source.name().isBlank())
             throw Refusal.badRequest("bad-source", "a source has no name", "a name such as notes.md");
         return switch (DocumentReader.read(
-                source.name(), source.text().getBytes(StandardCharsets.UTF_8), Instant.EPOCH)) {
+                source.name(), source.text(), source.format().map(GatewayPort.Format::forReader))) {
             case DocumentReader.Unreadable(String why) -> {
                 leftOut.add(source.name() + ": " + why);
                 yield List.of();
@@ -173,7 +181,6 @@ public final class SwarmDoor implements SwarmPort {
                 readable.parts().stream()
                         .flatMap(part -> part.passages().stream())
                         .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                        .map(claim -> claim.claim().text())
                         .toList();
         };
     }
@@ -290,6 +297,24 @@ public final class SwarmDoor implements SwarmPort {
     @Override
     public CompletionStage<?> feedback(String answer, boolean good) {
         return done(replyTo -> new SwarmCommand.Judge(answer, good, replyTo));
+    }
+
+    @Override
+    public CompletionStage<?> pardon(String question) {
+        return done(replyTo -> new SwarmCommand.Pardon(question, replyTo));
+    }
+
+    @Override
+    public CompletionStage<Forgotten> forgetSentence(String sentence) {
+        long mark = Lesson.markOf(sentence);
+        return forgetting.of(lesson -> lesson.mark() == mark);
+    }
+
+    @Override
+    public CompletionStage<Forgotten> forgetSource(String source) {
+        SourceScope scope = new SourceScope(source);
+        return forgetting.of(
+                lesson -> scope.covers(lesson.topic()) || lesson.topic().equals(topic(source)));
     }
 
     @Override

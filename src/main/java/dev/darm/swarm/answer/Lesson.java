@@ -3,22 +3,37 @@ package dev.darm.swarm.answer;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
+import dev.darm.codec.Hash;
+import dev.darm.codec.MalformedBytes;
 import dev.darm.dht.DhtEntry;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.ResponseVector;
 import dev.darm.swarm.life.Career;
+import java.text.Normalizer;
 import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A sentence that a swarm is given to answer with.
  *
  * @param topic what it is about, such as the name of its document; 1 to 200 characters
  * @param text 1 to 1,000 characters
+ * @param heading above it in its document, up to 200 characters; empty where there is none
  */
-public record Lesson(String topic, String text) implements Canonical {
+public record Lesson(String topic, String text, String heading) implements Canonical {
 
     public static final int LONGEST_TOPIC = Career.LONGEST_NICHE;
     public static final int LONGEST_TEXT = 1000;
+
+    private static final int LONGEST_HEADING = 200;
+
+    /** The bytes of an entry that the question and the embedding leave. */
+    private static final int ROOM = DhtEntry.MOST_VALUE_BYTES - 512;
+
+    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]+");
+    private static final Pattern CLOSING = Pattern.compile("[ .!;:,]+$");
 
     /** A question that is less similar to a sentence than this is not about it ({@code bench/swarm-answers.sh}). */
     private static final double REACH = 0.3;
@@ -28,20 +43,56 @@ public record Lesson(String topic, String text) implements Canonical {
             throw new IllegalArgumentException(
                     "a sentence of %d characters on a topic of %d; expected 1 to %d, and 1 to %d"
                             .formatted(text.length(), topic.length(), LONGEST_TEXT, LONGEST_TOPIC));
+        if (heading.length() > LONGEST_HEADING)
+            throw new IllegalArgumentException(
+                    "a heading of %d characters; expected at most %d".formatted(heading.length(), LONGEST_HEADING));
+    }
+
+    /** One without a heading. */
+    public Lesson(String topic, String text) {
+        this(topic, text, "");
+    }
+
+    /** The same below {@code headings}, or their end; without them where an entry has no room for them. */
+    public Lesson below(String headings) {
+        String end = headings.substring(Math.max(0, headings.length() - LONGEST_HEADING));
+        Lesson placed = new Lesson(topic, text, end);
+        return placed.bytes().length <= ROOM ? placed : this;
+    }
+
+    /** The number by which a swarm knows a sentence that it has forgotten; the same whatever its capitals, spaces and closing punctuation. */
+    public static long markOf(String sentence) {
+        String folded = Normalizer.normalize(sentence, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return Hash.of(CLOSING.matcher(SPACE.matcher(folded).replaceAll(" ").strip())
+                        .replaceAll(""))
+                .prefix();
+    }
+
+    public long mark() {
+        return markOf(text);
     }
 
     public static Lesson read(ByteReader from) {
-        return from.valid(() -> new Lesson(from.text(), from.text()));
+        return from.valid(() -> new Lesson(from.text(), from.text(), from.text()));
     }
 
-    /** The one that an entry of the DHT answers with; throws {@link dev.darm.codec.MalformedBytes} for any other entry. */
+    /** The one that an entry of the DHT answers with; throws {@link MalformedBytes} for any other entry. */
     public static Lesson of(DhtEntry entry) {
         return ByteReader.readAll(entry.value(), StoredResponse::read).lesson();
     }
 
+    /** The same; empty for an entry that was emptied, or that no poll could read. */
+    public static Optional<Lesson> in(DhtEntry entry) {
+        try {
+            return entry.isEmpty() ? Optional.empty() : Optional.of(of(entry));
+        } catch (MalformedBytes e) {
+            return Optional.empty();
+        }
+    }
+
     @Override
     public void write(ByteWriter to) {
-        to.text(topic).text(text);
+        to.text(topic).text(text).text(heading);
     }
 
     /** Its entry in the DHT, under the vector of its text; it is never evicted. */

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The side of the node that is asked: it reads the DHT, polls agents, takes the median, and passes feedback on. Times are monotonic nanoseconds. */
 public final class PollCore {
@@ -38,8 +40,14 @@ public final class PollCore {
 
     private static final double LEAST_WEIGHT = 0.001;
     private static final int MOST_OPEN = 4096;
+    private static final String TOO_FEW = "too few devices of the DHT answered in time";
 
-    private record Open(Polled poll, Consumer<SwarmAnswer> answered, Consumer<SwarmRefusal> refused) {}
+    /** @param found what is done with the result of its search */
+    private record Open(Polled poll, Consumer<SwarmAnswer> answered, Consumer<SwarmRefusal> refused, Step found) {}
+
+    private interface Step {
+        void take(Open waiting, Dht.Found found, long now);
+    }
 
     /** @param number among the words that this node has stored; above all while it is on its way */
     private record Written(Polled.Vote vote, long number) {}
@@ -52,6 +60,7 @@ public final class PollCore {
     private final LinkedHashMap<Long, Open> open = new LinkedHashMap<>();
     private final LinkedHashMap<String, Polled> given = new LinkedHashMap<>();
     private final LinkedHashMap<Hash, Written> written = new LinkedHashMap<>();
+    private Set<Long> forgotten = Set.of();
     private long stored;
     private long next;
     private long answers;
@@ -76,37 +85,100 @@ public final class PollCore {
             long now,
             Consumer<SwarmAnswer> answered,
             Consumer<SwarmRefusal> refused) {
+        lookUp(question, vector, now, answered, refused, this::poll);
+    }
+
+    /** Takes back the votes against the answers to a question, but not what agents learned by them; {@code done} is told as by {@link #judge}. */
+    public void pardon(
+            String question,
+            Function<String, float[]> encoder,
+            long now,
+            Instant time,
+            Consumer<Optional<SwarmRefusal>> done) {
+        Step pardon = (waiting, found, later) -> {
+            open.remove(found.request());
+            List<DhtEntry> pardons = new ArrayList<>();
+            for (Dht.Match match : found.matches())
+                read(match)
+                        .flatMap(response -> waiting.poll().pardon(match, response, encoder, time))
+                        .ifPresent(pardons::add);
+            if (!found.complete()) waiting.refused().accept(unavailable(TOO_FEW));
+            else if (!pardons.isEmpty()) storeAll(pardons, done);
+            else
+                waiting.refused()
+                        .accept(SwarmRefusal.Kind.UNKNOWN.because(
+                                "no answer of the swarm to this question was voted down",
+                                "the question as it was asked"));
+        };
+        QuestionVector vector = new QuestionVector(encoder.apply(question));
+        lookUp(question, vector, now, none -> {}, refusal -> done.accept(Optional.of(refusal)), pardon);
+    }
+
+    private void storeAll(List<DhtEntry> entries, Consumer<Optional<SwarmRefusal>> done) {
+        store(entries.getFirst(), failure -> {
+            if (failure.isEmpty() && entries.size() > 1) storeAll(entries.subList(1, entries.size()), done);
+            else done.accept(failure.map(why -> unavailable("the DHT did not store it: " + why)));
+        });
+    }
+
+    /** From now on no answer is a sentence with one of these {@linkplain Lesson#mark marks}, and no vote on one is stored. */
+    public void forgottenAre(Set<Long> marks) {
+        forgotten = marks;
+    }
+
+    private boolean isForgotten(Lesson lesson) {
+        return !forgotten.isEmpty() && forgotten.contains(lesson.mark());
+    }
+
+    private void lookUp(
+            String question,
+            QuestionVector vector,
+            long now,
+            Consumer<SwarmAnswer> answered,
+            Consumer<SwarmRefusal> refused,
+            Step found) {
         if (open.size() >= MOST_OPEN) {
             refused.accept(unavailable(MOST_OPEN + " questions are open already"));
             return;
         }
         Polled poll = new Polled(next++, question, vector, now);
         poll.storedBefore = stored;
-        open.put(poll.number, new Open(poll, answered, refused));
+        open.put(poll.number, new Open(poll, answered, refused, found));
         // as many again for what users said of each
         hands.find(poll.number, vector.values(), (settings.remember() ? 2 : 1) * settings.responses());
     }
 
     public void found(Dht.Found found, long now) {
         Open waiting = open.get(found.request());
-        if (waiting == null) return;
-        Polled poll = waiting.poll();
-        for (Dht.Match match : found.matches()) {
-            try {
-                poll.add(
-                        ByteReader.readAll(match.value(), StoredResponse::read),
-                        match.similarity(),
-                        new Polled.Vote(match.fitness(), match.written()),
-                        settings.responses());
-            } catch (MalformedBytes e) {
-                complaints.note("the DHT", Complaints.Kind.BAD_MESSAGE, String.valueOf(e.getMessage()));
-            }
+        if (waiting != null) waiting.found().take(waiting, found, now);
+    }
+
+    /** Empty for an entry whose sentence is forgotten, and for one that cannot be read. */
+    private Optional<StoredResponse> read(Dht.Match match) {
+        if (match.value().length == 0) return Optional.empty();
+        try {
+            return Optional.of(ByteReader.readAll(match.value(), StoredResponse::read))
+                    .filter(response -> !isForgotten(response.lesson()));
+        } catch (MalformedBytes e) {
+            complaints.note("the DHT", Complaints.Kind.BAD_MESSAGE, String.valueOf(e.getMessage()));
+            return Optional.empty();
         }
+    }
+
+    private void poll(Open waiting, Dht.Found found, long now) {
+        Polled poll = waiting.poll();
+        for (Dht.Match match : found.matches())
+            read(match)
+                    .ifPresent(response -> poll.add(
+                            response,
+                            match.similarity(),
+                            new Polled.Vote(match.fitness(), match.written()),
+                            settings.responses()));
         poll.dropRejected();
         poll.partial = !found.complete();
         if (poll.responses.isEmpty() && found.complete()) {
             open.remove(poll.number);
-            waiting.answered().accept(new SwarmAnswer("", "", "", 0, 0, 0, 0, (now - poll.askedAt) / 1e6, false));
+            waiting.answered().accept(new SwarmAnswer("", "", "", "", 0, 0, 0, 0, (now - poll.askedAt) / 1e6, false));
             return;
         }
         List<String> nodes = poll.responses.isEmpty() ? List.of() : broker.nodesToAsk(settings.nodes());
@@ -159,11 +231,7 @@ public final class PollCore {
         open.remove(poll.number);
         poll.awaited.forEach(broker::wasSilent);
         if (poll.voices.isEmpty()) {
-            waiting.refused()
-                    .accept(unavailable(
-                            poll.responses.isEmpty()
-                                    ? "too few devices of the DHT answered in time"
-                                    : "no agent answered in time"));
+            waiting.refused().accept(unavailable(poll.responses.isEmpty() ? TOO_FEW : "no agent answered in time"));
             return;
         }
         double[] weights = weights(poll);
@@ -174,13 +242,14 @@ public final class PollCore {
         given.put(id, poll);
         if (given.size() > settings.awaitingFeedback()) given.pollFirstEntry();
         answers++;
-        Lesson lesson = poll.responses.get(poll.answer).lesson();
+        Lesson lesson = poll.lesson();
         double agreement = weights[poll.answer] / Slate.sum(weights);
         waiting.answered()
                 .accept(new SwarmAnswer(
                         id,
                         lesson.text(),
                         lesson.topic(),
+                        lesson.heading(),
                         poll.similarity(poll.responses.get(poll.answer)),
                         agreement,
                         agents,
@@ -217,9 +286,10 @@ public final class PollCore {
                     ? SwarmRefusal.Kind.UNKNOWN.because(
                             "no answer has the id '" + id + "'",
                             "that of one of the last " + settings.awaitingFeedback()
-                                    + " answers since the start of a node in reach")
+                                    + " answers of the swarm since the start of a node in reach, such as node-1-s4FZ0K2QA")
                     : SwarmRefusal.Kind.CONFLICT.because(
-                            "the answer " + id + " has had its feedback", "one for each answer");
+                            "the answer " + id + " has had its feedback",
+                            "one for each answer; `./darm swarm feedback --undo` with the question takes a thumb down back");
             complaints.note(Complaints.CLIENT, Complaints.Kind.BAD_FEEDBACK, refusal.why());
             done.accept(Optional.of(refusal));
             return;
@@ -230,19 +300,25 @@ public final class PollCore {
             if (since != null && since.number > poll.storedBefore) poll.overtaken(since.vote);
         }
         poll.unstored = false;
-        if (settings.remember()) store(poll, poll.entry(good, now), done);
+        if (settings.remember() && !isForgotten(poll.lesson())) store(poll, poll.entry(good, now), done);
         else done.accept(Optional.empty());
     }
 
     private void store(Polled poll, DhtEntry entry, Consumer<Optional<SwarmRefusal>> done) {
+        store(entry, failure -> {
+            poll.unstored = failure.isPresent();
+            done.accept(failure.map(
+                    why -> unavailable("the agents have the feedback, but the DHT did not store it: " + why)));
+        });
+    }
+
+    private void store(DhtEntry entry, Consumer<Optional<String>> failed) {
         Written underWay = new Written(new Polled.Vote(entry.fitness(), entry.written()), Long.MAX_VALUE);
         written.putLast(entry.id(), underWay);
         if (written.size() > settings.awaitingFeedback()) written.pollFirstEntry();
         hands.store(entry, failure -> {
             written.replace(entry.id(), underWay, new Written(underWay.vote, ++stored));
-            poll.unstored = failure.isPresent();
-            done.accept(failure.map(
-                    why -> unavailable("the agents have the feedback, but the DHT did not store it: " + why)));
+            failed.accept(failure);
         });
     }
 
@@ -251,10 +327,7 @@ public final class PollCore {
         judged++;
         if (good) liked++;
         var judgement = new PollMessage.Judgement(
-                poll.number,
-                poll.answer,
-                good,
-                poll.responses.get(poll.answer).lesson().topic());
+                poll.number, poll.answer, good, poll.lesson().topic());
         poll.voices.forEach((node, voices) -> {
             double sum = 0;
             for (PollMessage.Voice voice : voices) sum += judgement.reward(voice.choice());

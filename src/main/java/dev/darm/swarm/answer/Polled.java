@@ -1,6 +1,7 @@
 package dev.darm.swarm.answer;
 
 import dev.darm.codec.Hash;
+import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.QuestionVector;
@@ -13,8 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -78,14 +81,43 @@ final class Polled {
     void add(StoredResponse response, double similarity, Vote vote, int mostTaught) {
         String text = response.lesson().text();
         if (!response.question().isEmpty()) {
-            boolean same = response.question().equals(beginning())
-                    || words(response.question()).equals(words(beginning()));
-            if (!same) return;
+            if (!isAskedBy(response.question())) return;
             remembered.merge(text, vote, (one, other) -> other.written.isAfter(one.written) ? other : one);
         } else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
         else return;
         for (StoredResponse known : responses) if (known.lesson().text().equals(text)) return;
         responses.add(response);
+    }
+
+    private boolean isAskedBy(String stored) {
+        return stored.equals(beginning()) || words(stored).equals(words(beginning()));
+    }
+
+    /**
+     * The version of an entry that takes back what users said against its answer; empty where it is on another question, or against nothing. It
+     * has the vector of the words that were voted on, so that it comes to the devices that hold the vote.
+     */
+    Optional<DhtEntry> pardon(Dht.Match vote, StoredResponse response, Function<String, float[]> encoder, Instant now) {
+        String asked = response.question();
+        if (asked.isEmpty() || !isAskedBy(asked) || vote.fitness() >= Career.UNKNOWN_FITNESS) return Optional.empty();
+        return Optional.of(DhtEntry.of(
+                vote.id(),
+                asked.equals(beginning()) ? vector.values() : encoder.apply(asked),
+                vote.value(),
+                Career.UNKNOWN_FITNESS,
+                after(vote.written(), now),
+                SAME_QUESTION,
+                false));
+    }
+
+    /** The later version stands, and the last vote may have come through a node whose clock is ahead. */
+    private static Instant after(Instant last, Instant now) {
+        return Instant.ofEpochMilli(Math.max(now.toEpochMilli(), last.toEpochMilli() + 1));
+    }
+
+    /** The one that was given. */
+    Lesson lesson() {
+        return responses.get(answer).lesson();
     }
 
     private static List<String> words(String question) {
@@ -132,12 +164,12 @@ final class Polled {
     /** The same for all who ask this and get this answer. Two questions may have one vector. */
     Hash entryId() {
         byte[] words = Hash.of(String.join(" ", words(beginning()))).toBytes();
-        return Hash.of(words, vector.bytes(), responses.get(answer).lesson().bytes());
+        return Hash.of(words, vector.bytes(), lesson().bytes());
     }
 
     /** Feedback on another poll has given this answer that vote since it was looked up. */
     void overtaken(Vote vote) {
-        remembered.put(responses.get(answer).lesson().text(), vote);
+        remembered.put(lesson().text(), vote);
     }
 
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
@@ -151,11 +183,8 @@ final class Polled {
                 .orElse(Lineage.FOUNDER.id());
         StoredResponse stored = new StoredResponse(given.lesson(), given.embedding(), agent, beginning());
         double fitness = (fitness(given) + (liked ? 1 : 0)) / 2;
-        // the later version stands, and the last vote may have come through a node whose clock is ahead
         Vote last = remembered.get(given.lesson().text());
-        Instant written = last == null
-                ? now
-                : Instant.ofEpochMilli(Math.max(now.toEpochMilli(), last.written.toEpochMilli() + 1));
+        Instant written = last == null ? now : after(last.written, now);
         return DhtEntry.of(entryId(), vector.values(), stored.bytes(), fitness, written, SAME_QUESTION, false);
     }
 }

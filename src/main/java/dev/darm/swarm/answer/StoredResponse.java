@@ -18,15 +18,21 @@ record StoredResponse(Lesson lesson, ResponseVector embedding, long agent, Strin
     static final int LONGEST_QUESTION = 120;
 
     private static final int KIND = 0xB1;
+    private static final int PLAIN = 1;
+    private static final int HEADED = 2;
 
     static StoredResponse read(ByteReader from) {
-        from.expect("a stored response", KIND, 1);
-        return new StoredResponse(Lesson.read(from), ResponseVector.read(from), from.i64(), from.text());
+        Lesson lesson = from.expect("a stored response", KIND, PLAIN, HEADED) == HEADED
+                ? Lesson.read(from)
+                : from.valid(() -> new Lesson(from.text(), from.text()));
+        return new StoredResponse(lesson, ResponseVector.read(from), from.i64(), from.text());
     }
 
     @Override
     public void write(ByteWriter to) {
-        lesson.write(to.u8(KIND).u8(1));
+        if (lesson.heading().isEmpty())
+            to.u8(KIND).u8(PLAIN).text(lesson.topic()).text(lesson.text());
+        else lesson.write(to.u8(KIND).u8(HEADED));
         embedding.write(to);
         to.i64(agent).text(question);
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
  *
  * @param id for feedback
  * @param text empty when no stored response comes near the question, or users rejected all that do
+ * @param heading above the sentence in its document; empty where there is none
  * @param similarity of its words to those of the question, 0 to 1
  * @param agreement the share of the agents' weight that chose it, 0 to 1; they are near relatives, so it tells little of whether it is right
  * @param agents how many answered in time
@@ -17,6 +18,7 @@ public record SwarmAnswer(
         String id,
         String text,
         String topic,
+        String heading,
         double similarity,
         double agreement,
         int agents,

@@ -26,7 +26,7 @@ function swarmAnswer(answer) {
   }) }, words);
   actions.append(rate("up", "Good answer"), rate("down", "Wrong answer"));
   return h("div", { class: "side" }, h("p", { class: "claim" }, answer.text), h("span", { class: "small warn" }, "unvalidated"),
-    dim(` ${answer.topic}; similarity to the question ${answer.similarity.toFixed(2)}; from ${count(answer.agents, "agent")} of the swarm`), actions);
+    dim(` ${answer.topic}${answer.heading ? ` (${answer.heading})` : ""}; similarity to the question ${answer.similarity.toFixed(2)}; from ${count(answer.agents, "agent")} of the swarm`), actions);
 }
 
 function swarmForm() {
@@ -66,7 +66,7 @@ function swarmParts({ population, past, muller, niches, top }) {
         drawing("Agents by their fitness", "0", "1", bars))),
     part("Lineages", h("p", {}, dim("The height of a band is the share of a lineage, drawn within that of its ancestor. Grey ones stayed small; point at one for its name.")), overTime("Muller plot", bands)),
     part("Niches", swarmTable(["Topic", "Agents", "Leading lineage", "Its share here", "Elsewhere"],
-      niches.map(niche => [niche.topic, niche.agents, niche.lineage, percent(niche.here), percent(niche.elsewhere)]))),
+      niches.map(niche => [niche.topic.split("/").pop(), niche.agents, niche.lineage, percent(niche.here), percent(niche.elsewhere)]))),
     part("The fittest", swarmTable(["Fitness", "Judged", "Device", "Lineage"],
       top.slice(0, 8).map(agent => [agent.fitness.toFixed(3), agent.judged, agent.device, agent.lineage])))];
 }

@@ -219,6 +219,7 @@ class GatewayRoutesTest {
                         "SWARM_STOP",
                         "SWARM_FEEDBACK",
                         "SWARM_KEEP",
+                        "SWARM_FORGET",
                         "SWARM_EXPORT",
                         "SWARM_IMPORT",
                         "LEAVE");

@@ -1,18 +1,12 @@
-package dev.darm.cli;
+package dev.darm.cli.conversion;
 
-import dev.darm.cli.conversion.Conversion;
-import dev.darm.cli.conversion.ConversionLimits;
-import dev.darm.cli.conversion.ConvertedText;
-import dev.darm.cli.conversion.FileFormat;
-import dev.darm.cli.conversion.LeftOut;
-import dev.darm.cli.conversion.NotConverted;
 import dev.darm.cli.deployment.CommandSilence;
+import dev.darm.gateway.port.GatewayPort;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.LongProse;
 import dev.darm.node.files.Reason;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +15,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -34,13 +27,13 @@ import java.util.regex.Pattern;
  * The way from a file to its documents: Markdown, plain text and JSON go as they are, for the node reads them; other formats are made
  * Markdown first, by one process for all files.
  */
-final class FileReading implements AutoCloseable {
+public final class FileReading implements AutoCloseable {
 
     /** A larger file of text is skipped, unread, unless it is lines of JSON or prose. */
-    static final int MAX_TEXT_BYTES = 2 << 20;
+    public static final int MAX_TEXT_BYTES = 2 << 20;
 
     /** Gives some 150,000 claims, which take 600 MB of heap on each node. */
-    static final int MAX_PROSE_BYTES = 16 << 20;
+    public static final int MAX_PROSE_BYTES = 16 << 20;
 
     private static final Pattern MARKDOWN = Pattern.compile("(?i)\\.(?:md|markdown)$");
     private static final Pattern PLAIN = Pattern.compile("(?i)\\.txt$");
@@ -55,27 +48,18 @@ final class FileReading implements AutoCloseable {
      *
      * @param format {@code markdown}, {@code text} or {@code jsonl}; empty where the node goes by the name
      */
-    record Text(String uri, Optional<String> format, String text) {
+    public record Text(String uri, Optional<String> format, String text) {
 
         /** As a node reads it within the default limits. */
-        DocumentReader.Reading read() {
-            try {
-                return DocumentReader.read(
-                        uri,
-                        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                        Instant.EPOCH,
-                        DocumentReader.Limits.DEFAULT,
-                        format.map(name -> name.equals("jsonl")
-                                ? DocumentReader.Format.JSON_LINES
-                                : DocumentReader.Format.valueOf(name.toUpperCase(Locale.ROOT))));
-            } catch (IOException | IllegalArgumentException e) {
-                return new DocumentReader.Unreadable(String.valueOf(e.getMessage()));
-            }
+        public DocumentReader.Reading read() {
+            return DocumentReader.read(
+                    uri, text, format.map(name -> GatewayPort.Format.valueOf(name.toUpperCase(Locale.ROOT))
+                            .forReader()));
         }
     }
 
     /** Takes documents; a file may give many. */
-    interface Taker {
+    public interface Taker {
         void take(Text text);
 
         /** Whether it holds on to the documents that it once got of the attachment of a mailbox at {@code uri}; that is not read then. */
@@ -85,7 +69,7 @@ final class FileReading implements AutoCloseable {
     }
 
     /** Hands over the documents of a file; throws why there are none, or no more. {@code leftOut} hears what it holds that was not read. */
-    void read(FedInput input, Taker taker, Consumer<LeftOut> leftOut) throws NotConverted {
+    public void read(FedInput input, Taker taker, Consumer<LeftOut> leftOut) throws NotConverted {
         try {
             Optional<FileFormat> format = input.standard()
                     ? Optional.empty()
@@ -209,7 +193,7 @@ final class FileReading implements AutoCloseable {
     }
 
     /** Gives back the memory that reading takes; the next file is read all the same. */
-    void rest() {
+    public void rest() {
         conversion.rest();
     }
 

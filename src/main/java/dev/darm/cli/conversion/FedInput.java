@@ -1,4 +1,4 @@
-package dev.darm.cli;
+package dev.darm.cli.conversion;
 
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * @param uri what its document is known by
  * @param named whether the user named it, and not a folder that holds it
  */
-record FedInput(Path path, String uri, boolean named) {
+public record FedInput(Path path, String uri, boolean named) {
 
     private static final Path DASH = Path.of("-");
 
@@ -32,12 +32,12 @@ record FedInput(Path path, String uri, boolean named) {
     private static final Pattern MAIL = Pattern.compile("(\\d{9,}[._][^:;!]+)(?:[:;!]2,[A-Za-z]*)?");
 
     /** The standard input, a document of its own each time: two notes are not two versions of one. */
-    static FedInput standard(Instant now) {
+    public static FedInput standard(Instant now) {
         return new FedInput(DASH, "stdin/" + now.truncatedTo(ChronoUnit.MILLIS), true);
     }
 
     /** A document is known by its path below DARM's folder, or else by its whole path. */
-    static FedInput of(Path file, boolean named) {
+    public static FedInput of(Path file, boolean named) {
         Path absolute = file.toAbsolutePath().normalize();
         Path home = Deployment.home();
         Path name = lastingName(absolute);
@@ -45,7 +45,7 @@ record FedInput(Path path, String uri, boolean named) {
     }
 
     /** The path itself, but for a mail of a Maildir: that leaves {@code new} for {@code cur} when it is seen, and gets flags when it is read or answered. */
-    static Path lastingName(Path file) {
+    public static Path lastingName(Path file) {
         Path folder = file.getParent();
         if (folder == null || !folder.endsWith("new") && !folder.endsWith("cur")) return file;
         Matcher mail = MAIL.matcher(String.valueOf(file.getFileName()));
@@ -55,7 +55,7 @@ record FedInput(Path path, String uri, boolean named) {
     }
 
     /** The files of the folder {@code path}; those of its folders that cannot be read are named on {@code err}. */
-    static FolderFiles below(Path path, PrintWriter err) {
+    public static FolderFiles below(Path path, PrintWriter err) {
         if (!Files.isDirectory(path))
             throw new Failure(
                     ExitCode.NO_INPUT,
@@ -68,25 +68,25 @@ record FedInput(Path path, String uri, boolean named) {
     }
 
     /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */
-    static String source(String source, NodeApi api) {
+    public static String source(String source, NodeApi api) {
         return fedAs(source).filter(any -> isUnknown(source, api)).orElse(source);
     }
 
     /** Whether no document is {@code source} or lies in it. */
-    static boolean isUnknown(String source, NodeApi api) {
+    public static boolean isUnknown(String source, NodeApi api) {
         String below = "/darm/documents?limit=1&below=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
         return api.get(below, Duration.ofSeconds(30)).path("documents").isEmpty();
     }
 
     /** The name that the path {@code source} gets when it is fed; empty where that is the same, or it is no path here. */
-    static Optional<String> fedAs(String source) {
+    public static Optional<String> fedAs(String source) {
         if (source.isEmpty() || source.startsWith(AgentSource.SCHEME) || !Files.exists(Path.of(source)))
             return Optional.empty();
         return Optional.of(of(Path.of(source), true).uri())
                 .filter(fed -> !fed.isEmpty() && !Path.of(fed).equals(Path.of(source)));
     }
 
-    boolean standard() {
+    public boolean standard() {
         return path.equals(DASH);
     }
 }

@@ -1,8 +1,7 @@
-package dev.darm.cli;
+package dev.darm.cli.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.darm.cli.conversion.NotConverted;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
