@@ -116,7 +116,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         List<Candidate> also = Stream.concat(
                         ranked.stream()
                                 .map(Ranker.Ranked::candidate)
-                                .filter(one -> !values.contains(one) && callsOff(question, one, best)),
+                                .filter(one -> !values.contains(one)
+                                        && (callsOff(question, one, best) || isTheAlternative(question, best, one))),
                         same.stream().filter(one -> !values.contains(one)))
                 .distinct()
                 .filter(one -> !Dissent.between(now, one))
@@ -261,6 +262,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return named.size() >= NAMED;
     }
 
+    private static boolean isTheAlternative(Question question, Candidate best, Candidate other) {
+        return other.standing() != Standing.QUARANTINED
+                && Alternatives.are(question, best.claim().text(), other.claim().text());
+    }
+
     private static boolean ofTheSame(Question question, Fit fit, Candidate best, Candidate other) {
         if (other.standing() == Standing.QUARANTINED
                 || SignedNames.differ(best.claim().text(), other.claim().text())) return false;
@@ -268,8 +274,11 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         Set<String> two = new HashSet<>(Terms.searchable(other.claim().text()));
         // minutes name the club in their title, and the new treasurer in a line
         Set<String> place = new HashSet<>(Terms.searchable(other.heading()));
+        boolean instead = isTheAlternative(question, best, other)
+                && Alternatives.areOfOneSubject(
+                        best.claim().text(), other.claim().text());
         for (String term : question.terms())
-            if (one.contains(term) && !two.contains(term) && !place.contains(term)) return false;
+            if (!instead && one.contains(term) && !two.contains(term) && !place.contains(term)) return false;
         if (!fit.mayAnswer(other) || underAnotherTerm(question, best, other)) return false;
         if (STATE.matcher(other.claim().text()).find() && fit.kind(other) == Kinds.Finding.MISSING) return false;
         if (Change.outdates(best.claim().text(), other.claim().text())

@@ -41,6 +41,26 @@ class RulesOfWordsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+                    Does Ivo prefer tabs or spaces?     | Ivo prefers tabs for indentation. | Ivo prefers spaces for indentation. | also
+                    Does Ivo prefer light or dark mode? | Ivo prefers dark mode.            | Ivo prefers light mode.             | also
+                    Does the shop use Lark or Wren?     | The shop uses Lark.               | The shop now uses Wren.             | instead
+                    Does Ada or Ben live in Gotha?      | Ada lives in Gotha.               | Ben now lives in Gotha.             | also
+                    Does Ivo prefer tabs or spaces?     | Ivo prefers tabs.                 | Mila prefers spaces.                | not
+                    Does Ivo prefer tabs?               | Ivo prefers tabs.                 | Ivo prefers short answers.          | not
+                    """)
+    void ofTwoThingsThatAQuestionOffersTheLaterIsNotHidden(String asked, String older, String newer, String shown) {
+        Candidate first = Corpus.candidate(Tier.LTM, "2026-03-01", older, new SourceRef("a.md", 1, Hash.ZERO));
+        Candidate second = Corpus.candidate(Tier.LTM, "2026-04-01", newer, new SourceRef("b.md", 1, Hash.ZERO));
+
+        Revision revision =
+                Revision.of(Question.of(asked), List.of(new Ranker.Ranked(first, 1), new Ranker.Ranked(second, 0)));
+
+        assertThat(revision.latest()).isEqualTo(shown.equals("instead") ? second : first);
+        assertThat(revision.also().contains(second)).isEqualTo(shown.equals("also"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
                     Can I go in without a key?            | The side door is open all day.          | 0.95 | true
                     Can I go in without a key?            | The side door is open all day.          | 0.6  | false
                     Which doors are not locked?           | The side door is locked at night.       | 0.95 | false

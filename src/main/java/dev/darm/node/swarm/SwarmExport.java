@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -116,23 +115,8 @@ public final class SwarmExport {
         });
     }
 
+    /** Each node gives its lowest ids, so the lowest of them all are complete. */
     private CompletionStage<Page> memories(SwarmReply.Seen seen, Hash founder, Optional<Hash> after) {
-        Set<Long> forgotten = Set.copyOf(charter(seen).forgotten());
-        return entries(seen, after).thenApply(page -> {
-            List<DhtEntry> entries = page.stream()
-                    .filter(entry -> Lesson.in(entry)
-                            .filter(lesson -> !forgotten.contains(lesson.mark()))
-                            .isPresent())
-                    .toList();
-            String next = page.isEmpty()
-                    ? agentsAfter(seen, "")
-                    : MEMORIES + ":" + page.getLast().id().hex();
-            return new Page(sealed(new Piece(founder, List.of(), entries)), 0, entries.size(), next, away(seen));
-        });
-    }
-
-    /** A page of the entries of all nodes in reach; empty behind the last. Each node gives its lowest ids, so the lowest of them all are complete. */
-    CompletionStage<List<DhtEntry>> entries(SwarmReply.Seen seen, Optional<Hash> after) {
         CompletionStage<TreeMap<Hash, DhtEntry>> merged = CompletableFuture.completedStage(new TreeMap<>());
         for (String node : nodes(seen))
             merged = merged.thenCombine(
@@ -147,8 +131,14 @@ public final class SwarmExport {
                                     (one, other) -> other.written().isAfter(one.written()) ? other : one);
                         return all;
                     });
-        return merged.thenApply(
-                all -> all.values().stream().limit(SwarmReply.PAGE).toList());
+        return merged.thenApply(all -> {
+            List<DhtEntry> entries =
+                    all.values().stream().limit(SwarmReply.PAGE).toList();
+            String next = entries.isEmpty()
+                    ? agentsAfter(seen, "")
+                    : MEMORIES + ":" + entries.getLast().id().hex();
+            return new Page(sealed(new Piece(founder, List.of(), entries)), 0, entries.size(), next, away(seen));
+        });
     }
 
     private CompletionStage<Page> agents(SwarmReply.Seen seen, Hash founder, String node, String device, long id) {
@@ -171,7 +161,7 @@ public final class SwarmExport {
         return next == null ? null : AGENTS + ":" + next + "::0";
     }
 
-    List<String> away(SwarmReply.Seen seen) {
+    private List<String> away(SwarmReply.Seen seen) {
         SortedSet<String> nodes = door.absent();
         SwarmViews.nodes(seen).stream().filter(door::isOfFleet).forEach(nodes::add);
         return nodes.stream().filter(node -> !seen.inReach().contains(node)).toList();
