@@ -2,6 +2,7 @@ package dev.darm.cli.deployment;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -54,9 +55,13 @@ public final class CommandSilence {
      */
     public static void watch(boolean fromTheStart) {
         OF_THIS_PROCESS.starting(fromTheStart);
+        Long launched = Long.getLong("darm.launched");
+        if (launched != null)
+            OF_THIS_PROCESS.silentFor(Duration.between(Instant.ofEpochSecond(launched), Instant.now()));
         PrintStream errors = System.err;
         System.setOut(OF_THIS_PROCESS.heard(System.out));
         System.setErr(OF_THIS_PROCESS.heard(System.err));
+        // the launcher gives signs of life until it sees a thread of this name
         Thread.ofPlatform().daemon().name("silence").start(() -> {
             try {
                 while (true) errors.println(OF_THIS_PROCESS.nextLine());
@@ -69,6 +74,11 @@ public final class CommandSilence {
     /** The command is about to read what its user or another program gives it, and may be silent. */
     public static void waitsForInput() {
         OF_THIS_PROCESS.starting(false);
+    }
+
+    /** The start of the JVM is part of the first silence. */
+    synchronized void silentFor(Duration start) {
+        if (start.isPositive()) waitBegan = lastPrinted = nanos.getAsLong() - start.toNanos();
     }
 
     synchronized void starting(boolean still) {

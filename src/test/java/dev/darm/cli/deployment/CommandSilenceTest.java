@@ -91,4 +91,14 @@ class CommandSilenceTest {
         }
         assertThat(silence.due()).isEmpty();
     }
+
+    @Test
+    void theStartOfTheJvmIsPartOfTheFirstSilence() {
+        silence.starting(true);
+        silence.silentFor(Duration.ofSeconds(7));
+        pass(1);
+        assertThat(silence.due()).isEmpty();
+        pass(1);
+        assertThat(silence.due()).contains("Still at it, 9 s …");
+    }
 }
