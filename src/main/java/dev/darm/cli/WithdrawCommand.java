@@ -85,7 +85,7 @@ final class WithdrawCommand implements Callable<Integer> {
         ObjectNode body = NodeApi.JSON.createObjectNode().put("source", source);
         PrintWriter out = spec.commandLine().getOut();
         JsonNode far = begin(api, body, out);
-        SwarmLoss.tell(far.path("swarm"), out);
+        JsonNode swarm = far.path("swarm");
         int documents = far.path("documents").asInt();
         String record = far.path("record").asText("");
         long end = System.nanoTime() + Duration.ofSeconds(timeout).toNanos();
@@ -100,6 +100,7 @@ final class WithdrawCommand implements Callable<Integer> {
             while (far.path("left").asInt() > 0 && System.nanoTime() < end) {
                 Thread.sleep(GLANCE.multipliedBy(1L + all / COUNTED));
                 far = api.post("/darm/withdraw", body, PATIENCE);
+                if (far.has("swarm") && swarm.path("sentences").asInt() == 0) swarm = far.path("swarm");
                 documents = Math.max(documents, far.path("documents").asInt());
                 int gone = least - far.path("left").asInt();
                 if (gone <= 0) continue;
@@ -114,6 +115,7 @@ final class WithdrawCommand implements Callable<Integer> {
         out.printf(
                 "%s emptied; %s%n",
                 Plural.of(documents, "document"), blocks.isEmpty() ? none : "withdrawn by " + blocks(blocks));
+        SwarmLoss.tell(swarm, out);
         String name = body.path("source").asText();
         if (documents > 0
                 && (FedInput.fedAs(source).isPresent()

@@ -47,7 +47,7 @@ public final class DhtEntry implements Canonical {
      * An entry; throws {@link IllegalArgumentException} for what is out of range.
      *
      * @param vector 1 to 512 finite numbers; rounded, so that cosines are right to about 0.01
-     * @param value at most 4 KiB
+     * @param value at most 4 KiB; no search finds an entry without one
      * @param fitness 0 to 1: the share of {@code darm.dht.lifetime} for which it is safe from eviction
      * @param written kept to the millisecond
      * @param reach -1 to 1: the least cosine of a vector that finds it; see {@link #NARROW}
@@ -63,13 +63,9 @@ public final class DhtEntry implements Canonical {
         return written.isAfter(now) ? new DhtEntry(id, vector, value, fitness, now, reach, pinned) : this;
     }
 
-    /**
-     * A version without a value that replaces this one, the same on every node that makes it. It lies under the same keys, and has the least
-     * reach that allows that, so that it seldom takes another entry's place in a search.
-     */
+    /** A version without a value that replaces this one, the same on every node that makes it. No search of a node that has it finds either. */
     public DhtEntry emptied() {
-        return new DhtEntry(
-                id, vector, new byte[0], fitness, written.plusMillis(1), narrow() ? 1 : Math.nextDown(NARROW), pinned);
+        return new DhtEntry(id, vector, new byte[0], fitness, written.plusMillis(1), reach, pinned);
     }
 
     /** Whether it has no value. */

@@ -34,10 +34,10 @@ final class ShelfSearch {
             if (narrow != shelf.key > KeySpace.COMMON) continue;
             for (int i = 0, end = Math.min(shelf.size(), Shelf.DEPTH); i < end; i++) {
                 if (shelf.key == KeySpace.COMMON) {
-                    if (isNew(shelf, i)) candidates.add(shelf.rated(i).entry);
+                    if (isCandidate(shelf, i)) candidates.add(shelf.rated(i).entry);
                 } else if (!narrow || !shelf.isFar(i, along)) {
                     float estimate = shelf.estimate(i, along);
-                    if (best.wants(estimate) && isNew(shelf, i)) best.offer(number * Shelf.DEPTH + i, estimate);
+                    if (best.wants(estimate) && isCandidate(shelf, i)) best.offer(number * Shelf.DEPTH + i, estimate);
                 }
             }
         }
@@ -46,11 +46,12 @@ final class ShelfSearch {
         return candidates;
     }
 
-    private boolean isNew(Shelf shelf, int index) {
+    /** Each entry once a search, and none that was emptied. */
+    private boolean isCandidate(Shelf shelf, int index) {
         Shelved shelved = shelf.rated(index);
         if (shelved.seenBy == searches) return false;
         shelved.seenBy = searches;
-        return true;
+        return !shelved.entry.isEmpty();
     }
 
     private void measure(List<DhtEntry> candidates, int k, List<Neighbour> found) {

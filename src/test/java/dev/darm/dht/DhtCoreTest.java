@@ -309,7 +309,7 @@ class DhtCoreTest {
     @Test
     void evictionTakesTheUnfitFirstAndNothingLiveOrPinned() {
         DhtNet net = net("capacity = 2, lifetime = 100 s", 3, 1);
-        DhtEntry pinned = DhtEntry.of(Hash.ZERO, vector(QUESTION), new byte[0], 0, START, 0.9, true);
+        DhtEntry pinned = DhtEntry.of(Hash.ZERO, vector(QUESTION), new byte[1], 0, START, 0.9, true);
         DhtEntry unfit = remembered("unfit", QUESTION, 0.1, START.plusSeconds(1));
         DhtEntry late = remembered("late", QUESTION, 1, START.plusSeconds(1));
         assertThat(net.put("n0", List.of(ASKED, unfit, pinned))).isEmpty();

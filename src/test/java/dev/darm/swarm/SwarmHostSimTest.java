@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -170,6 +171,28 @@ class SwarmHostSimTest {
                 assertThat(ask(cluster, node).text()).contains("Pelwick").isNotEqualTo(liked.text());
                 assertThat(stored(cluster, node)).hasSize(TEXT.size() - 1).doesNotContain(liked.text());
             }
+        }
+    }
+
+    @Test
+    void forgottenSentencesHideNoOtherAndAreNoHeading() {
+        try (SimulatedCluster cluster = start()) {
+            Lesson left = new Lesson(
+                    "mill",
+                    "Pelwick mill grinds rye and barley in autumn.",
+                    "Mills › " + TEXT.getFirst().text());
+            List<Lesson> sacks = IntStream.range(10, 90)
+                    .mapToObj(i -> new Lesson("mill", "Pelwick mill has sack " + i + "."))
+                    .toList();
+            List<Lesson> all = Stream.concat(sacks.stream(), Stream.of(left)).toList();
+            tell(cluster, "n0", replyTo -> new SwarmCommand.Found(all, SETTINGS.start(), replyTo));
+
+            List<Long> marks = sacks.stream().map(Lesson::mark).toList();
+            tell(cluster.run(WHILE), "n0", replyTo -> new SwarmCommand.Forget(marks, replyTo));
+
+            assertThat(ask(cluster.run(WHILE), "n1"))
+                    .returns(left.text(), SwarmAnswer::text)
+                    .returns("Mills", SwarmAnswer::heading);
         }
     }
 

@@ -38,6 +38,10 @@ public final class FileReading implements AutoCloseable {
     private static final Pattern MARKDOWN = Pattern.compile("(?i)\\.(?:md|markdown)$");
     private static final Pattern PLAIN = Pattern.compile("(?i)\\.txt$");
 
+    /** The variables of a program: "prod.env", "prod.env.local". */
+    private static final Pattern ENVIRONMENT =
+            Pattern.compile("(?i)\\.env(?:\\.(?:local|prod|production|staging|dev))?$");
+
     private static final int VOLUME_BYTES = 600_000;
     private static final Pattern LINES = Pattern.compile("(?i)\\.(?:jsonl|ndjson)$");
 
@@ -70,6 +74,9 @@ public final class FileReading implements AutoCloseable {
 
     /** Hands over the documents of a file; throws why there are none, or no more. {@code leftOut} hears what it holds that was not read. */
     public void read(FedInput input, Taker taker, Consumer<LeftOut> leftOut) throws NotConverted {
+        if (!input.named() && ENVIRONMENT.matcher(input.uri()).find())
+            throw new NotConverted(
+                    "such files hold passwords and keys, and whoever may ask could read them; to feed it, name it");
         try {
             Optional<FileFormat> format = input.standard()
                     ? Optional.empty()

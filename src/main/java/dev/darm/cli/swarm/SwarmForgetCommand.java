@@ -44,11 +44,11 @@ final class SwarmForgetCommand extends SwarmSubcommand {
         if (!yes && !Confirmation.given("Have the swarm forget this, for good?", out))
             throw new Failure(ExitCode.USAGE, "nothing was forgotten; expected yes, or --yes");
         JsonNode done = sentence.isPresent() ? forget(swarm, "sentence", sentence.get()) : forget(swarm, source.get());
-        if (done.path("sentences").asInt() == 0 && done.path("away").isEmpty())
+        SwarmLoss.tell(done, out);
+        if (done.path("sentences").asInt() == 0)
             throw new Failure(
                     ExitCode.BAD_INPUT,
-                    "no swarm has that, or it is forgotten already; expected a whole sentence or a topic, as `./darm swarm ask` shows them");
-        SwarmLoss.tell(done, out);
+                    "no swarm in reach has that, or it is forgotten already; expected a whole sentence or a topic, as `./darm swarm ask` shows them");
     }
 
     /** A path is taken by its whole name where the swarm has nothing under the one given. */

@@ -3,6 +3,8 @@ package dev.darm.cli.swarm;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.gateway.port.Plural;
 import java.io.PrintWriter;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /** The swarm's loss of sentences in words, for the commands that cause one. */
 public final class SwarmLoss {
@@ -22,6 +24,8 @@ public final class SwarmLoss {
         if (!loss.path("away").isEmpty())
             out.printf(
                     "Of the swarm's nodes %s could not be searched; when they are back, `./darm swarm forget` finds what only they hold.%n",
-                    loss.path("away"));
+                    StreamSupport.stream(loss.path("away").spliterator(), false)
+                            .map(JsonNode::asText)
+                            .collect(Collectors.joining(", ")));
     }
 }

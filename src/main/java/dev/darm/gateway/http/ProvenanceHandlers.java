@@ -112,10 +112,12 @@ final class ProvenanceHandlers {
         return door.port()
                 .provenance()
                 .withdraw(source)
-                // a request that empties nothing only looks how far the heads are, and no swarm has words of agents
+                // not while a client only looks how far the heads are; and no swarm has words of agents
                 .thenCompose(done -> SwarmHandlers.alsoInSwarm(
                         done,
-                        door.swarm().filter(any -> done.documents() > 0 && !source.startsWith(AgentSource.SCHEME)),
+                        door.swarm()
+                                .filter(any -> (done.documents() > 0 || done.left() == 0)
+                                        && !source.startsWith(AgentSource.SCHEME)),
                         swarm -> swarm.forgetSource(source)))
                 .thenApply(Replies::json);
     }

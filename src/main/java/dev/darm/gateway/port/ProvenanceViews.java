@@ -387,7 +387,7 @@ final class ProvenanceViews implements ProvenancePort {
             throw Refusal.notFound(
                     "unknown-source",
                     "nothing was ever read from '" + source + "'",
-                    "a document, a folder, or agent:<name>, as answers name their sources");
+                    "a document, a folder, or agent:<name>, as answers name their sources; what only a swarm has takes `./darm swarm forget`");
         return empty(uris).thenCompose(emptied -> (emptied > 0 || inNoBlock
                         ? attestations.withdrawn(source)
                         : CompletableFuture.completedStage(Optional.<Hash>empty()))

@@ -107,7 +107,11 @@ public final class SwarmDoor implements SwarmPort {
 
     /** The host's reply as it is. */
     public CompletionStage<SwarmReply> request(Function<ActorRef<SwarmReply>, SwarmCommand> request) {
-        return AskPattern.ask(host, request::apply, PATIENCE, system.scheduler());
+        return request(request, PATIENCE);
+    }
+
+    CompletionStage<SwarmReply> request(Function<ActorRef<SwarmReply>, SwarmCommand> request, Duration patience) {
+        return AskPattern.ask(host, request::apply, patience, system.scheduler());
     }
 
     /** Fails with a {@link Refusal} where the host refuses. */
@@ -164,8 +168,11 @@ public final class SwarmDoor implements SwarmPort {
         return List.copyOf(lessons.values());
     }
 
+    /** Of a long name the beginning, by which its folders are known. */
     private static String topic(String name) {
-        return name.substring(Math.max(0, name.length() - Lesson.LONGEST_TOPIC));
+        if (name.length() <= Lesson.LONGEST_TOPIC) return name;
+        boolean inALetter = Character.isLowSurrogate(name.charAt(Lesson.LONGEST_TOPIC));
+        return name.substring(0, Lesson.LONGEST_TOPIC - (inALetter ? 1 : 0));
     }
 
     private static List<ExtractedClaim> claims(SwarmPort.Source source, List<String> leftOut) {
@@ -306,15 +313,13 @@ public final class SwarmDoor implements SwarmPort {
 
     @Override
     public CompletionStage<Forgotten> forgetSentence(String sentence) {
-        long mark = Lesson.markOf(sentence);
-        return forgetting.of(lesson -> lesson.mark() == mark);
+        return forgetting.ofSentence(sentence);
     }
 
     @Override
     public CompletionStage<Forgotten> forgetSource(String source) {
         SourceScope scope = new SourceScope(source);
-        return forgetting.of(
-                lesson -> scope.covers(lesson.topic()) || lesson.topic().equals(topic(source)));
+        return forgetting.ofTopics(topic -> scope.covers(topic) || topic.equals(topic(source)));
     }
 
     @Override

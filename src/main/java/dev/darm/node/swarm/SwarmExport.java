@@ -20,6 +20,7 @@ import dev.darm.swarm.life.AgentState;
 import dev.darm.swarm.life.Complaints;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -132,13 +133,22 @@ public final class SwarmExport {
                         return all;
                     });
         return merged.thenApply(all -> {
-            List<DhtEntry> entries =
-                    all.values().stream().limit(SwarmReply.PAGE).toList();
-            String next = entries.isEmpty()
+            List<DhtEntry> page = all.values().stream().limit(SwarmReply.PAGE).toList();
+            List<DhtEntry> entries = withoutForgotten(page, charter(seen));
+            String next = page.isEmpty()
                     ? agentsAfter(seen, "")
-                    : MEMORIES + ":" + entries.getLast().id().hex();
+                    : MEMORIES + ":" + page.getLast().id().hex();
             return new Page(sealed(new Piece(founder, List.of(), entries)), 0, entries.size(), next, away(seen));
         });
+    }
+
+    /** Also without those that no node has emptied yet. */
+    private static List<DhtEntry> withoutForgotten(List<DhtEntry> entries, Charter charter) {
+        return entries.stream()
+                .filter(entry -> Lesson.in(entry)
+                        .filter(lesson -> Collections.binarySearch(charter.forgotten(), lesson.mark()) < 0)
+                        .isPresent())
+                .toList();
     }
 
     private CompletionStage<Page> agents(SwarmReply.Seen seen, Hash founder, String node, String device, long id) {
@@ -161,7 +171,7 @@ public final class SwarmExport {
         return next == null ? null : AGENTS + ":" + next + "::0";
     }
 
-    private List<String> away(SwarmReply.Seen seen) {
+    List<String> away(SwarmReply.Seen seen) {
         SortedSet<String> nodes = door.absent();
         SwarmViews.nodes(seen).stream().filter(door::isOfFleet).forEach(nodes::add);
         return nodes.stream().filter(node -> !seen.inReach().contains(node)).toList();

@@ -4,10 +4,10 @@ import dev.darm.codec.Hash;
 import dev.darm.dht.DhtEntry;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
-import dev.darm.swarm.Charter;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.answer.Lesson;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,42 +19,72 @@ import java.util.function.Predicate;
 /** The forgetting of sentences by a swarm: it looks for them among the entries of all nodes in reach, and has their marks put into the charter. */
 final class SwarmForgetting {
 
+    /** A node that takes longer for a page is taken for away: one that has just died counts as in reach for some seconds. */
+    private static final Duration PAGE = Duration.ofSeconds(5);
+
     private final SwarmDoor door;
     private final SwarmExport export;
+
+    /** The marks that were found, and the nodes that could not be searched to their end. */
+    private record Search(Set<Long> marks, Set<String> away) {}
 
     SwarmForgetting(SwarmDoor door, SwarmExport export) {
         this.door = door;
         this.export = export;
     }
 
-    /** Of no sentence where there is no swarm. */
-    CompletionStage<SwarmPort.Forgotten> of(Predicate<Lesson> wanted) {
-        return door.look(false).thenCompose(seen -> switch (seen.phase()) {
-            case NONE -> CompletableFuture.completedStage(new SwarmPort.Forgotten(0, List.of()));
-            case TRAINING, FILLING ->
+    /** Where a node cannot be searched the sentence is forgotten in any case, so none is told of as away. */
+    CompletionStage<SwarmPort.Forgotten> ofSentence(String sentence) {
+        long mark = Lesson.markOf(sentence);
+        return search(lesson -> lesson.mark() == mark)
+                .thenCompose(found -> forget(
+                        found.away().isEmpty() ? found.marks() : Set.of(mark),
+                        new SwarmPort.Forgotten(found.marks().size(), List.of())));
+    }
+
+    CompletionStage<SwarmPort.Forgotten> ofTopics(Predicate<String> wanted) {
+        return search(lesson -> wanted.test(lesson.topic()))
+                .thenCompose(found -> forget(
+                        found.marks(), new SwarmPort.Forgotten(found.marks().size(), List.copyOf(found.away()))));
+    }
+
+    /** Finds nothing where there is no swarm, and nothing that is forgotten already. */
+    private CompletionStage<Search> search(Predicate<Lesson> wanted) {
+        return door.look(false).thenCompose(seen -> {
+            if (seen.phase() == SwarmReply.Phase.NONE)
+                return CompletableFuture.completedStage(new Search(Set.of(), Set.of()));
+            if (seen.phase() == SwarmReply.Phase.TRAINING || seen.phase() == SwarmReply.Phase.FILLING)
                 throw new Refusal(
                         409, "swarm-conflict", "the swarm is not whole yet", "the end of its start or import");
-            case RUNNING, STOPPED ->
-                marks(seen, wanted, Optional.empty(), new TreeSet<>()).thenCompose(marks -> forget(seen, marks));
+            Set<Long> before = Set.copyOf(seen.edition().charter().orElseThrow().forgotten());
+            Predicate<Lesson> still = wanted.and(lesson -> !before.contains(lesson.mark()));
+            CompletionStage<Search> all =
+                    CompletableFuture.completedStage(new Search(new TreeSet<>(), new TreeSet<>(export.away(seen))));
+            for (String node : seen.inReach())
+                all = all.thenCompose(found -> search(node, still, Optional.empty(), found));
+            return all;
         });
     }
 
-    private CompletionStage<Set<Long>> marks(
-            SwarmReply.Seen seen, Predicate<Lesson> wanted, Optional<Hash> after, Set<Long> found) {
-        return export.entries(seen, after).thenCompose(page -> {
-            for (DhtEntry entry : page) Lesson.in(entry).filter(wanted).ifPresent(lesson -> found.add(lesson.mark()));
-            return page.isEmpty()
-                    ? CompletableFuture.completedStage(found)
-                    : marks(seen, wanted, Optional.of(page.getLast().id()), found);
-        });
+    private CompletionStage<Search> search(String node, Predicate<Lesson> wanted, Optional<Hash> after, Search found) {
+        return door.request(replyTo -> new SwarmCommand.ListMemories(node, after, replyTo), PAGE)
+                .handle((reply, late) -> Optional.ofNullable(reply))
+                .thenCompose(reply -> {
+                    if (!(reply.orElse(null) instanceof SwarmReply.MemoryPage(List<DhtEntry> page)))
+                        found.away().add(node);
+                    else if (!page.isEmpty()) {
+                        for (DhtEntry entry : page)
+                            Lesson.in(entry).filter(wanted).map(Lesson::mark).ifPresent(found.marks()::add);
+                        return search(node, wanted, Optional.of(page.getLast().id()), found);
+                    }
+                    return CompletableFuture.completedStage(found);
+                });
     }
 
-    private CompletionStage<SwarmPort.Forgotten> forget(SwarmReply.Seen seen, Set<Long> marks) {
-        seen.edition().charter().map(Charter::forgotten).ifPresent(before -> before.forEach(marks::remove));
-        SwarmPort.Forgotten forgotten = new SwarmPort.Forgotten(marks.size(), export.away(seen));
+    private CompletionStage<SwarmPort.Forgotten> forget(Set<Long> marks, SwarmPort.Forgotten result) {
         return marks.isEmpty()
-                ? CompletableFuture.completedStage(forgotten)
+                ? CompletableFuture.completedStage(result)
                 : door.done(replyTo -> new SwarmCommand.Forget(List.copyOf(marks), replyTo))
-                        .thenApply(done -> forgotten);
+                        .thenApply(done -> result);
     }
 }

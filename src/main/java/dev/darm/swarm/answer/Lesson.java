@@ -11,9 +11,12 @@ import dev.darm.swarm.genome.ResponseVector;
 import dev.darm.swarm.life.Career;
 import java.text.Normalizer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A sentence that a swarm is given to answer with.
@@ -28,6 +31,7 @@ public record Lesson(String topic, String text, String heading) implements Canon
     public static final int LONGEST_TEXT = 1000;
 
     private static final int LONGEST_HEADING = 200;
+    private static final String BETWEEN = " › ";
 
     /** The bytes of an entry that the question and the embedding leave. */
     private static final int ROOM = DhtEntry.MOST_VALUE_BYTES - 512;
@@ -53,11 +57,22 @@ public record Lesson(String topic, String text, String heading) implements Canon
         this(topic, text, "");
     }
 
-    /** The same below {@code headings}, or their end; without them where an entry has no room for them. */
+    /** The same below {@code headings}, which are joined by " › "; without the outer ones or all, where an entry has no room for them. */
     public Lesson below(String headings) {
-        String end = headings.substring(Math.max(0, headings.length() - LONGEST_HEADING));
-        Lesson placed = new Lesson(topic, text, end);
+        String inner = headings;
+        while (inner.length() > LONGEST_HEADING && inner.contains(BETWEEN))
+            inner = inner.substring(inner.indexOf(BETWEEN) + BETWEEN.length());
+        if (inner.length() > LONGEST_HEADING) return this;
+        Lesson placed = new Lesson(topic, text, inner);
         return placed.bytes().length <= ROOM ? placed : this;
+    }
+
+    /** Its headings, but for those that are sentences with one of these marks. */
+    String headingWithout(Set<Long> marks) {
+        if (marks.isEmpty()) return heading;
+        return Arrays.stream(heading.split(BETWEEN))
+                .filter(one -> !marks.contains(markOf(one)))
+                .collect(Collectors.joining(BETWEEN));
     }
 
     /** The number by which a swarm knows a sentence that it has forgotten; the same whatever its capitals, spaces and closing punctuation. */

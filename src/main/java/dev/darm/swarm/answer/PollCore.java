@@ -249,7 +249,7 @@ public final class PollCore {
                         id,
                         lesson.text(),
                         lesson.topic(),
-                        lesson.heading(),
+                        lesson.headingWithout(forgotten),
                         poll.similarity(poll.responses.get(poll.answer)),
                         agreement,
                         agents,

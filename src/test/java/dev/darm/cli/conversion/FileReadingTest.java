@@ -1,6 +1,7 @@
 package dev.darm.cli.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,5 +29,19 @@ class FileReadingTest {
         assertThat(volumes).extracting(FileReading.Text::uri).startsWith("memory.jsonl", "memory.jsonl#volume-2");
         assertThat(volumes.stream().flatMap(volume -> volume.text().lines()).toList())
                 .isEqualTo(lines);
+    }
+
+    @Test
+    void theVariablesOfAProgramAreReadOnlyWhereTheirFileIsNamed(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("prod.env"), "DB_PASSWORD=tulip\n");
+        List<FileReading.Text> texts = new ArrayList<>();
+
+        try (FileReading reading = new FileReading()) {
+            assertThatThrownBy(() -> reading.read(FedInput.of(file, false), texts::add, _ -> {}))
+                    .hasMessageContaining("passwords");
+            reading.read(FedInput.of(file, true), texts::add, _ -> {});
+        }
+
+        assertThat(texts).hasSize(1);
     }
 }
