@@ -117,7 +117,7 @@ class SwarmSimTest {
         assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.swarm, ancestor = \"999\"", ""))
                 .hasMessageContaining("of which an agent was saved");
         assertThatThrownBy(() -> scenario(folder, "1", asked + "saved = club.md", ""))
-                .hasMessageContaining("damaged in line 1");
+                .hasMessageContaining("is no saved swarm");
         assertThatThrownBy(() -> scenario(folder, "3", asked + "saved = club.swarm, settings.start.sigma = 1", ""))
                 .hasMessageContaining("that of the saved founder");
         Files.writeString(folder.resolve("odd.jsonl"), "{\"question\": \"How dear?\", \"answer\": \"9 euros\"}");
