@@ -129,7 +129,7 @@ final class Measured {
     }
 
     /**
-     * From the end of the cut before it, or else from the moment at which the most roots waited, until a hundredth of them
+     * From the end of the cut before or around it, or else from the moment at which the most roots waited, until a hundredth of them
      * did: the longest of all nodes that a stream writes to.
      */
     static OptionalDouble backlog(RunSummary run) {
@@ -139,9 +139,9 @@ final class Measured {
             if (after.isEmpty()) return OptionalDouble.empty();
             long most = highest(series).atNanos();
             long healed = run.faults().stream()
-                    .filter(fault -> PARTING.contains(fault.kind()))
+                    .filter(fault -> PARTING.contains(fault.kind()) && fault.atNanos() <= most)
                     .map(Fault::untilNanos)
-                    .filter(until -> until != null && until <= most)
+                    .filter(until -> until != null && until <= most + after.get())
                     .mapToLong(Long::longValue)
                     .max()
                     .orElse(most);

@@ -27,6 +27,11 @@ class MeasureTest {
 
     /** Two hours with a cut of an hour, three blocks, four questions, and a hut that is dark for the last half an hour. */
     private static RunSummary run() {
+        return run(HOUR + SECOND);
+    }
+
+    /** @param peak the moment at which the most roots wait */
+    private static RunSummary run(long peak) {
         RunSummary empty = Summaries.empty();
         Series charge = new Series("charge", List.of(new Point(0, 40), new Point(HOUR, 2)));
         return new RunSummary(
@@ -52,8 +57,7 @@ class MeasureTest {
                         new Ask(4, 4 * SECOND, "", null)),
                 List.of(),
                 List.of(new Series(
-                        "hut-1",
-                        List.of(new Point(0, 5), new Point(HOUR + SECOND, 3_600), new Point(HOUR + 9 * SECOND, 36)))),
+                        "hut-1", List.of(new Point(0, 5), new Point(peak, 3_600), new Point(HOUR + 9 * SECOND, 36)))),
                 List.of(),
                 List.of(
                         new SiteEnergy("grid", 0, 20, 20, 1, 0, 0, 0, 0, null, List.of()),
@@ -86,6 +90,9 @@ class MeasureTest {
     void aCutIsOverOnceEveryMachineHasALaterBlockAndItsBacklogOnceAHundredthWaits() {
         assertThat(of(Measure.RECOVERY_AFTER_CUT)).isEqualTo(25);
         assertThat(of(Measure.BACKLOG_DRAINED)).isEqualTo(9);
+        assertThat(Measure.BACKLOG_DRAINED.of(run(HOUR - 30 * SECOND), List.of()))
+                .as("where the node was last looked at during the cut")
+                .hasValue(9);
     }
 
     @Test

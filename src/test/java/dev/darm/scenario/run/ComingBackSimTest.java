@@ -205,6 +205,8 @@ class ComingBackSimTest {
             feedAll(fleet, "n1", january);
             for (FindView one : recall(fleet, "n1", "oboe"))
                 PortCalls.of(fleet, fleet.node("n1"), port -> port.forget(one.id(), GatewayPort.Reason.REQUESTED));
+            // what is fed in the very moment of the block counts as fed before it
+            pass(fleet, 1);
 
             feedAll(fleet, "n2", january + "# 2024-03-01\n\n%1$s plays the oboe.\n");
 
@@ -331,13 +333,17 @@ class ComingBackSimTest {
             assertThat(clock(fleet, "n4")).contains("give the machine a time server");
             assertThat(clock(fleet, "n1")).isNull();
 
-            for (String node : List.of("n3", "n4")) fleet.node(node).crash();
-            fleet.node("n3").time().jump(hour);
-            for (String node : List.of("n3", "n4")) start(fleet, node);
-            pass(fleet, 120);
+            // one against one: a node that meets two others would take their time
+            for (String node : List.of("n4", "n3", "n2")) {
+                fleet.node(node).crash();
+                pass(fleet, 25);
+            }
+            start(fleet, "n4");
+            pass(fleet, 60);
             assertThat(clock(fleet, "n1")).contains("none has a majority");
 
-            for (String node : List.of("n3", "n4")) fleet.node(node).time().jump(-hour);
+            fleet.node("n4").time().jump(-hour);
+            for (String node : List.of("n2", "n3")) start(fleet, node);
             pass(fleet, 150);
             for (SimulatedNode node : fleet.nodes())
                 assertThat(clock(fleet, node.name())).as(node.name()).isNull();
