@@ -10,7 +10,6 @@ import dev.darm.memory.encoding.TextCoverage;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,11 +53,7 @@ final class DryRun {
 
     private List<FedInput> inputs(String name) {
         if (name.equals("-")) return List.of(FedInput.standard(Instant.now()));
-        Path path = Path.of(name);
-        if (Files.isRegularFile(path)) return List.of(FedInput.of(path, true));
-        return FedInput.below(path, out).files().keySet().stream()
-                .map(file -> FedInput.of(file, false))
-                .toList();
+        return FedInput.allAt(Path.of(name), out);
     }
 
     private void show(FedInput input, FileReading.Text text) {

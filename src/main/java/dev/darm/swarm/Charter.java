@@ -4,9 +4,11 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.dht.KeySpace;
+import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.genome.Founder;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.life.LifeRules;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param ancestor whose children the first agents are; empty when they are imported
  * @param kept lineages whose last agents never end; at most 64
- * @param forgotten the {@linkplain dev.darm.swarm.answer.Lesson#mark marks} of sentences that it gives no more, ascending; at most 20,000
+ * @param forgotten the {@linkplain Lesson#mark marks} of sentences that it gives no more, ascending; at most 20,000
  */
 public record Charter(
         Founder founder,
@@ -100,7 +102,12 @@ public record Charter(
         return new Charter(founder, keys, rules, allotment, ancestor, List.copyOf(now), stage, forgotten);
     }
 
-    /** With these marks too. No swarm has more sentences than there is room for, so only made-up marks are cut off. */
+    /** Whether the swarm gives that sentence no more. */
+    public boolean hasForgotten(Lesson lesson) {
+        return Collections.binarySearch(forgotten, lesson.mark()) >= 0;
+    }
+
+    /** With these marks too, as far as there is room: for as many as a swarm can have sentences. */
     Charter forgetting(List<Long> marks) {
         List<Long> all = Stream.concat(forgotten.stream(), marks.stream())
                 .distinct()

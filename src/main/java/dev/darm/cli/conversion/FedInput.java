@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,6 +66,14 @@ public record FedInput(Path path, String uri, boolean named) {
         FolderFiles there = FolderFiles.below(path);
         there.passedOver().forEach((folder, why) -> err.println("darm: " + folder + " is left out: " + why + "."));
         return there;
+    }
+
+    /** The file {@code path}, or the files {@linkplain #below below} it. */
+    public static List<FedInput> allAt(Path path, PrintWriter err) {
+        if (Files.isRegularFile(path)) return List.of(of(path, true));
+        return below(path, err).files().keySet().stream()
+                .map(file -> of(file, false))
+                .toList();
     }
 
     /** The name by which the nodes know {@code source}: itself, unless no document has it and it is a path that was fed from here. */

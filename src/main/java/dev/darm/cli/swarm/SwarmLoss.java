@@ -11,7 +11,7 @@ public final class SwarmLoss {
 
     private SwarmLoss() {}
 
-    /** @param loss as {@code POST /darm/swarm/forget} gives it, or with the {@code trouble} that prevented it; nothing is told of a missing node */
+    /** @param loss as {@code POST /darm/swarm/forget} gives it, or with the {@code trouble} that prevented it; where the reply had none, nothing is printed */
     public static void tell(JsonNode loss, PrintWriter out) {
         if (loss.has("trouble"))
             out.printf(

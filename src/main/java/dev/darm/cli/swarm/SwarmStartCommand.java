@@ -10,9 +10,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -123,11 +121,8 @@ final class SwarmStartCommand extends SwarmSubcommand {
     }
 
     private List<FedInput> inputs(PrintWriter out) {
-        List<FedInput> inputs = new ArrayList<>();
-        for (Path path : paths) {
-            if (Files.isRegularFile(path)) inputs.add(FedInput.of(path, true));
-            else FedInput.below(path, out).files().keySet().forEach(file -> inputs.add(FedInput.of(file, false)));
-        }
-        return inputs;
+        return paths.stream()
+                .flatMap(path -> FedInput.allAt(path, out).stream())
+                .toList();
     }
 }

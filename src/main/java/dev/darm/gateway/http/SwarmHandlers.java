@@ -2,18 +2,17 @@ package dev.darm.gateway.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.darm.gateway.port.GatewayPort;
+import dev.darm.gateway.port.Ingest;
 import dev.darm.gateway.port.Json;
 import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
+import dev.darm.world.Stages;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -38,8 +37,8 @@ final class SwarmHandlers {
         for (JsonNode source : body.path("sources")) {
             if (!(source instanceof ObjectNode one))
                 throw Refusal.badRequest("bad-source", "a source is no object", START);
-            sources.add(
-                    new SwarmPort.Source(Json.text(one, "name", START), Json.text(one, "text", START), format(one)));
+            sources.add(new SwarmPort.Source(
+                    Json.text(one, "name", START), Json.text(one, "text", START), Ingest.format(one, START)));
         }
         return port.found(sources, settings(body, START));
     }
@@ -86,32 +85,15 @@ final class SwarmHandlers {
         if (swarm.isEmpty()) return CompletableFuture.completedStage(reply);
         return forget.apply(swarm.get()).handle((forgotten, failure) -> {
             if (failure != null) {
-                Throwable why = failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
-                return Json.with(
-                        reply,
-                        "swarm",
-                        Map.of(
-                                "trouble",
-                                why instanceof Refusal
-                                        ? String.valueOf(why.getMessage())
-                                        : "it did not answer in time"));
+                String trouble = Stages.cause(failure) instanceof Refusal refusal
+                        ? String.valueOf(refusal.getMessage())
+                        : "it did not answer in time";
+                return Json.with(reply, "swarm", Map.of("trouble", trouble));
             }
             return forgotten.sentences() == 0 && forgotten.away().isEmpty()
                     ? reply
                     : Json.with(reply, "swarm", forgotten);
         });
-    }
-
-    private static Optional<GatewayPort.Format> format(ObjectNode source) {
-        if (!source.has("format")) return Optional.empty();
-        String word = Json.text(source, "format", START);
-        return Optional.of(Arrays.stream(GatewayPort.Format.values())
-                .filter(format -> format.name().equalsIgnoreCase(word))
-                .findFirst()
-                .orElseThrow(() -> Refusal.badRequest(
-                        "bad-format", "there is no format '" + word + "'", "markdown, text or jsonl")));
     }
 
     private static Map<String, String> settings(ObjectNode body, String expected) {

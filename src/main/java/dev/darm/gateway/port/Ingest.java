@@ -110,7 +110,7 @@ public final class Ingest {
         int size = text.getBytes(StandardCharsets.UTF_8).length;
         if (size > settings.maxDocumentSize())
             throw Refusal.tooLarge("the document has " + size + " bytes", documentLimit());
-        return new Feed(uri, text, format(document), time(document), last(document), overwrite(document));
+        return new Feed(uri, text, format(document, DOCUMENT), time(document), last(document), overwrite(document));
     }
 
     private static Optional<FedVersion> last(ObjectNode document) {
@@ -127,9 +127,10 @@ public final class Ingest {
         return document.path("overwrite").asBoolean();
     }
 
-    private static Optional<Format> format(ObjectNode document) {
+    /** The field {@code format} of a text; throws {@link Refusal} for an unknown one. {@code expected} shows the request that it is part of. */
+    public static Optional<Format> format(ObjectNode document, String expected) {
         if (!document.has("format")) return Optional.empty();
-        String word = Json.text(document, "format", DOCUMENT);
+        String word = Json.text(document, "format", expected);
         for (Format format : Format.values())
             if (format.name().toLowerCase(Locale.ROOT).equals(word)) return Optional.of(format);
         throw Refusal.badRequest(

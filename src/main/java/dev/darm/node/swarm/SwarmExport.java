@@ -20,7 +20,6 @@ import dev.darm.swarm.life.AgentState;
 import dev.darm.swarm.life.Complaints;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -99,9 +98,7 @@ public final class SwarmExport {
         String[] at = cursor.split(":", -1);
         return door.look(false).thenCompose(seen -> {
             Hash founder = charter(seen).founder().id();
-            if (seen.phase() == SwarmReply.Phase.FILLING)
-                throw new Refusal(
-                        409, "swarm-conflict", "the swarm is not whole yet", "the end of its start or import");
+            requireWhole(seen);
             if (cursor.isEmpty())
                 return CompletableFuture.completedStage(new Page(sealed(seen.edition()), 0, 0, MEMORIES, away(seen)));
             try {
@@ -146,7 +143,7 @@ public final class SwarmExport {
     private static List<DhtEntry> withoutForgotten(List<DhtEntry> entries, Charter charter) {
         return entries.stream()
                 .filter(entry -> Lesson.in(entry)
-                        .filter(lesson -> Collections.binarySearch(charter.forgotten(), lesson.mark()) < 0)
+                        .filter(lesson -> !charter.hasForgotten(lesson))
                         .isPresent())
                 .toList();
     }
@@ -242,7 +239,12 @@ public final class SwarmExport {
         });
     }
 
-    private static Charter charter(SwarmReply.Seen seen) {
+    static void requireWhole(SwarmReply.Seen seen) {
+        if (seen.phase() == SwarmReply.Phase.TRAINING || seen.phase() == SwarmReply.Phase.FILLING)
+            throw new Refusal(409, "swarm-conflict", "the swarm is not whole yet", "the end of its start or import");
+    }
+
+    static Charter charter(SwarmReply.Seen seen) {
         return seen.edition()
                 .charter()
                 .orElseThrow(() ->

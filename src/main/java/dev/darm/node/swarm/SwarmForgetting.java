@@ -2,8 +2,8 @@ package dev.darm.node.swarm;
 
 import dev.darm.codec.Hash;
 import dev.darm.dht.DhtEntry;
-import dev.darm.gateway.port.Refusal;
 import dev.darm.gateway.port.SwarmPort;
+import dev.darm.swarm.Charter;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.answer.Lesson;
@@ -53,11 +53,9 @@ final class SwarmForgetting {
         return door.look(false).thenCompose(seen -> {
             if (seen.phase() == SwarmReply.Phase.NONE)
                 return CompletableFuture.completedStage(new Search(Set.of(), Set.of()));
-            if (seen.phase() == SwarmReply.Phase.TRAINING || seen.phase() == SwarmReply.Phase.FILLING)
-                throw new Refusal(
-                        409, "swarm-conflict", "the swarm is not whole yet", "the end of its start or import");
-            Set<Long> before = Set.copyOf(seen.edition().charter().orElseThrow().forgotten());
-            Predicate<Lesson> still = wanted.and(lesson -> !before.contains(lesson.mark()));
+            SwarmExport.requireWhole(seen);
+            Charter charter = SwarmExport.charter(seen);
+            Predicate<Lesson> still = wanted.and(lesson -> !charter.hasForgotten(lesson));
             CompletionStage<Search> all =
                     CompletableFuture.completedStage(new Search(new TreeSet<>(), new TreeSet<>(export.away(seen))));
             for (String node : seen.inReach())
