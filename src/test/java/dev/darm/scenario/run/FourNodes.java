@@ -1,6 +1,7 @@
 package dev.darm.scenario.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.FindView;
@@ -15,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
-/** A simulated fleet of the heads n1 to n4, which a test drives step by step. */
+/** A simulated fleet of the heads n1 to n4, which a test drives step by step: with seed 1, or with each of {@code DARM_TEST_SEEDS=2..9}. */
 final class FourNodes implements Invariant {
 
     private final Consumer<Fleet> steps;
@@ -31,12 +33,32 @@ final class FourNodes implements Invariant {
     }
 
     static void run(String scenario, Consumer<Fleet> steps) {
+        assertAll(seeds().mapToObj(seed -> () -> {
+            try {
+                run(scenario, seed, steps);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }));
+    }
+
+    private static LongStream seeds() {
+        String range = System.getenv().getOrDefault("DARM_TEST_SEEDS", "1..1");
+        assertThat(range).as("DARM_TEST_SEEDS").matches("\\d+\\.\\.\\d+");
+        String[] ends = range.split("\\.\\.", -1);
+        assertThat(Long.parseLong(ends[0]))
+                .as("the first of DARM_TEST_SEEDS")
+                .isLessThanOrEqualTo(Long.parseLong(ends[1]));
+        return LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[1]));
+    }
+
+    private static void run(String scenario, long seed, Consumer<Fleet> steps) {
         FourNodes test = new FourNodes(steps);
         Path file = Path.of("src/test/resources/dev/darm/scenario/run", scenario);
 
         RunResult run = Simulation.run(
                 Scenario.read(file, Path.of(""), Set.of()),
-                1,
+                seed,
                 RunOptions.quiet().checking(List.of(test)));
 
         assertThat(run.violation()).isEmpty();
