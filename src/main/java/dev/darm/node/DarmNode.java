@@ -74,6 +74,11 @@ public final class DarmNode {
         this.way = way;
     }
 
+    /** Keeps warnings of libraries on which no user can act out of the output of this process. */
+    public static void quietLibraries() {
+        LUCENE.setLevel(java.util.logging.Level.SEVERE);
+    }
+
     /**
      * Runs the node of {@code file} as this process until it ends. When it ended by itself, the last line of the process's
      * output says why, below whatever was logged on the way.
@@ -85,7 +90,7 @@ public final class DarmNode {
      */
     public static int run(Path file, ConversionPort conversion, HttpCaller models) throws InterruptedException {
         long begun = System.nanoTime();
-        LUCENE.setLevel(java.util.logging.Level.SEVERE);
+        quietLibraries();
         CompletableFuture<Optional<String>> ciphers = CompletableFuture.supplyAsync(NativeCiphers::use);
         NodeConfig config = NodeConfig.load(file);
         ciphers.join()

@@ -8,13 +8,14 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The progress of a run: a bar where standard error is a terminal, one line for every ten percent elsewhere. It is told
+ * The progress of a run: a bar where standard error is a terminal, elsewhere a line for every ten percent and one every nine seconds. It is told
  * by the thread of the run, so it starts no thread and reads no clock of its own.
  */
 final class RunProgress implements RunOptions.Progress, AutoCloseable {
 
     private static final int WIDTH = 30;
     private static final double EVERY_SECONDS = 0.1;
+    private static final double LINE_EVERY_SECONDS = 9;
 
     private final String task;
     private final long total;
@@ -33,6 +34,10 @@ final class RunProgress implements RunOptions.Progress, AutoCloseable {
 
     static RunProgress of(String task, Duration total, PrintWriter err) {
         return new RunProgress(task, total, Progress.terminal(), err);
+    }
+
+    static RunProgress lines(String task, Duration total, PrintWriter err) {
+        return new RunProgress(task, total, false, err);
     }
 
     static RunProgress bar(String task, Duration total, PrintWriter err) {
@@ -55,7 +60,8 @@ final class RunProgress implements RunOptions.Progress, AutoCloseable {
 
     private void line(long virtualNanos, double wallSeconds, long events) {
         long now = (long) (10 * share(virtualNanos));
-        if (now <= tenths) return;
+        if (now <= tenths && wallSeconds - told < LINE_EVERY_SECONDS) return;
+        told = wallSeconds;
         tenths = now;
         err.println(task + ": " + figures(virtualNanos, wallSeconds, events));
         err.flush();

@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import dev.darm.node.DarmNode;
 import dev.darm.scenario.Plan;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.run.RunOptions;
@@ -23,6 +24,7 @@ interface Simulator {
     Simulator REAL = new Simulator() {
         @Override
         public RunResult run(Scenario scenario, Plan plan, RunOptions options) {
+            DarmNode.quietLibraries();
             return Simulation.run(scenario, plan, options);
         }
 
