@@ -152,6 +152,8 @@ public final class Darm {
     /** The same words and exit codes for whatever goes wrong in any command. */
     private static CommandLine withManners(CommandLine line) {
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        // or "@garage" in a note or a question stands for the words of the file of that name
+        line.setExpandAtFiles(false);
         line.setExitCodeExceptionMapper(Darm::exitCode);
         line.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
         line.setParameterExceptionHandler((failure, arguments) -> {

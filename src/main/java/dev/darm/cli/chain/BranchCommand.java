@@ -89,9 +89,16 @@ public final class BranchCommand implements Callable<Integer> {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the branches that a node keeps.")
     static final class ListThem extends About {
 
+        @Option(names = "--json", description = "Print the node's reply as JSON.")
+        boolean json;
+
         @Override
         public Integer call() {
             JsonNode found = target.api().get(PATH, PATIENCE);
+            if (json) {
+                words().println(found.toPrettyString());
+                return ExitCode.OK.code();
+            }
             if (found.path("branches").isEmpty()) words().println("No branches yet.");
             for (JsonNode branch : found.path("branches"))
                 words().printf(
@@ -130,7 +137,8 @@ public final class BranchCommand implements Callable<Integer> {
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "VALUE",
-                description = "Text; of a counter its total so far; of a set or vector a JSON list.")
+                description =
+                        "One for each record, so several words stand in quotes. Text; of a counter its total so far; of a set or vector a JSON list.")
         @SuppressWarnings("NullAway.Init")
         List<String> values;
 
