@@ -148,4 +148,15 @@ class EnergyCommandTest {
         assertThat(ran.err()).startsWith("darm: ").contains(said).doesNotContain("\tat ");
         assertThat(ran.exit()).isBetween(64, 65);
     }
+
+    @Test
+    void batteriesAndPanelsMayBeNamedAsTheirLabelsDo() {
+        String hut = "energy --load 20W --place berlin ";
+
+        assertThat(run(hut + "--battery 2x100Ah --volts 12V --panel 2x430W").out())
+                .isEqualTo(run(hut + "--battery 2400Wh --volts 12 --panel 860W").out())
+                .contains("860 W", "Ah at 12 V");
+        assertThat(run(hut + "--battery lead-acid-12v-100ah").out()).contains("Ah at 12 V");
+        assertThat(run(hut + "--battery 100Ah").err()).contains("needs --volts");
+    }
 }

@@ -12,7 +12,10 @@ import picocli.CommandLine.TypeConversionException;
 /** Numbers with their units on the command line: {@code 140W}, {@code 8.4kWh}, {@code 48h}. */
 final class Quantity {
 
-    private static final Pattern FORM = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(k?)(Wh?)?", Pattern.CASE_INSENSITIVE);
+    private static final Pattern FORM =
+            Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(k?)(Wh?|Ah|V)?", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern TIMES = Pattern.compile("^([1-9]\\d{0,3}) ?[xX] ?");
 
     private Quantity() {}
 
@@ -29,6 +32,14 @@ final class Quantity {
         @Override
         public Double convert(String text) {
             return number(text, "Wh", "8400Wh or 8.4kWh");
+        }
+    }
+
+    /** Volts. */
+    static final class Volts implements ITypeConverter<Double> {
+        @Override
+        public Double convert(String text) {
+            return number(text, "V", "12 or 24V");
         }
     }
 
@@ -53,6 +64,17 @@ final class Quantity {
 
     static boolean is(String text) {
         return FORM.matcher(text.strip()).matches();
+    }
+
+    /** The {@code 430W} of {@code 2x430W}. */
+    static String each(String text) {
+        return TIMES.matcher(text.strip()).replaceFirst("");
+    }
+
+    /** The 2 of {@code 2x430W}; 1 where it names no count. */
+    static int count(String text) {
+        Matcher times = TIMES.matcher(text.strip());
+        return times.find() ? Integer.parseInt(times.group(1)) : 1;
     }
 
     static double number(String text, String unit, String examples) {

@@ -11,6 +11,8 @@ import dev.darm.node.ExitCode;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +23,9 @@ final class SupplyOptions {
 
     private static final String USUAL_BATTERY = "lifepo4-48v-100ah";
     private static final String USUAL_PANEL = "200w";
+
+    private static final double USUAL_VOLTS = 48;
+    private static final Pattern VOLTS_IN_NAME = Pattern.compile("(?<![\\w.])(\\d{1,3}(?:\\.\\d)?)v\\b");
 
     /** Drawn weather needs a year to begin with, which may be any. */
     private static final int FIRST_YEAR = 2025;
@@ -58,9 +63,10 @@ final class SupplyOptions {
     @Option(
             names = "--volts",
             paramLabel = "VOLTS",
-            defaultValue = "48",
-            description = "Of the battery, for its ampere hours (default: ${DEFAULT-VALUE}).")
-    double volts;
+            converter = Quantity.Volts.class,
+            description = "Of the battery, for its ampere hours (default: those in its name, or 48).")
+    @Nullable
+    Double namedVolts;
 
     @Mixin
     PlaceOptions site = new PlaceOptions();
@@ -69,15 +75,16 @@ final class SupplyOptions {
             names = "--panel",
             paramLabel = "PANELS",
             description =
-                    "Panels to live with: 800W, or 2x200w for two of hardware/panels/200w.conf (default: by the rule).")
+                    "Panels to live with: 800W, 2x430W, or 2x200w for two of hardware/panels/200w.conf (default: by the rule).")
     @Nullable
     String panels;
 
     @Option(
             names = "--battery",
             paramLabel = "BATTERY",
-            description = "The battery to live with: 9600Wh, or 2xlifepo4-48v-100ah for two of that kind in"
-                    + " hardware/batteries (default: by the rule).")
+            description =
+                    "The battery to live with: 9600Wh, 100Ah with --volts, or 2xlifepo4-48v-100ah for two of that kind in"
+                            + " hardware/batteries (default: by the rule).")
     @Nullable
     String batteries;
 
@@ -120,8 +127,8 @@ final class SupplyOptions {
                     + " place: --place las-vegas, --lat and --lon, or --weather FILE");
         BatteryProfile each = HardwareShelf.read("batteries", USUAL_BATTERY, BatteryProfile::read);
         BatteryProfile battery = null;
-        if (batteries != null && Quantity.is(batteries))
-            battery = each.times(amount("--battery", batteries, "Wh", "9600Wh") / each.wattHours());
+        if (batteries != null && Quantity.is(Quantity.each(batteries)))
+            battery = each.times(wattHours(batteries) / each.wattHours());
         else if (batteries != null) {
             HardwareShelf.Several<BatteryProfile> some =
                     HardwareShelf.several("batteries", batteries, BatteryProfile::read);
@@ -134,6 +141,7 @@ final class SupplyOptions {
                         .orElse(0.0);
         if (!(fullSun >= 0.1 && fullSun <= 16))
             throw wrong(String.format(Locale.ROOT, "expected 0.1 to 16 hours of full sun a day, found %.2f", fullSun));
+        double volts = namedVolts != null ? namedVolts : volts(battery == null ? each : battery);
         if (!(volts >= 1 && volts <= 1_500)) throw wrong("expected --volts from 1 to 1500, found " + volts);
         Sizing rule = new Sizing(
                 load,
@@ -165,6 +173,26 @@ final class SupplyOptions {
         return report;
     }
 
+    private double wattHours(String named) {
+        String one = Quantity.each(named);
+        if (!one.toLowerCase(Locale.ROOT).endsWith("ah"))
+            return Quantity.count(named) * amount("--battery", one, "Wh", "9600Wh, or of Ah");
+        if (namedVolts == null) throw wrong("--battery " + named + " needs --volts, such as 12");
+        return Quantity.count(named) * amount("--battery", one, "Ah", "100Ah") * namedVolts;
+    }
+
+    private static double volts(BatteryProfile battery) {
+        Matcher named = VOLTS_IN_NAME.matcher(battery.name());
+        return named.find() ? Double.parseDouble(named.group(1)) : USUAL_VOLTS;
+    }
+
+    /** Whether {@code named} are so many watts, and no kind of {@code hardware/panels}. */
+    private static boolean inWatts(String named) {
+        String one = Quantity.each(named);
+        return Quantity.is(named)
+                || Quantity.is(one) && !HardwareShelf.names("panels").contains(one);
+    }
+
     private HoursOfSun hours(PlaceOptions.Above there) {
         return new HoursOfSun(there.sky(), panel(there), FIRST_YEAR, there.years());
     }
@@ -174,13 +202,13 @@ final class SupplyOptions {
         double facing = azimuth == null ? Panel.towardsEquator(there.latitude()) : azimuth;
         if (!(slope >= 0 && slope <= 90)) throw wrong("expected --tilt from 0 to 90, found " + slope);
         if (!(facing >= 0 && facing <= 360)) throw wrong("expected --azimuth from 0 to 360, found " + facing);
-        String kind = panels == null || Quantity.is(panels) ? USUAL_PANEL : panels;
+        String kind = panels == null || inWatts(panels) ? USUAL_PANEL : panels;
         return HardwareShelf.several("panels", kind, PanelProfile::read).each().panel(1, slope, facing);
     }
 
     private double panelWatts(Sizing rule) {
         if (panels == null) return rule.panelWatts();
-        if (Quantity.is(panels)) return amount("--panel", panels, "W", "800W");
+        if (inWatts(panels)) return Quantity.count(panels) * amount("--panel", Quantity.each(panels), "W", "800W");
         HardwareShelf.Several<PanelProfile> some = HardwareShelf.several("panels", panels, PanelProfile::read);
         return some.count() * some.each().watts();
     }
