@@ -75,13 +75,19 @@ enum Dialect {
         this.tokens = tokens;
     }
 
-    /** The dialect of a server at {@code url}: that of OpenAI where the path ends with {@code /v1}. */
+    /** The dialect of a server at {@code url}: that of OpenAI where the path ends with {@code /v1}, or is all of that which is asked. */
     static Dialect of(URI url) {
-        return ModelEntry.isInProcess(url) || base(url).endsWith("/v1") ? OPENAI : OLLAMA;
+        return ModelEntry.isInProcess(url)
+                        || base(url).endsWith("/v1")
+                        || base(url).endsWith(OPENAI.path)
+                ? OPENAI
+                : OLLAMA;
     }
 
     URI address(URI url) {
-        return ModelEntry.isInProcess(url) ? url : URI.create(base(url) + path);
+        if (ModelEntry.isInProcess(url)) return url;
+        // as the pages of servers show it
+        return URI.create(base(url).replaceFirst("/(?:chat/completions|api/generate|api/chat)$", "") + path);
     }
 
     private static String base(URI url) {

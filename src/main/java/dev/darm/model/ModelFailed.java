@@ -39,6 +39,7 @@ public final class ModelFailed extends Exception {
     private final Kind kind;
     private transient @Nullable Completion counted;
     private Budget.@Nullable Limit limit;
+    private boolean onlyThought;
 
     ModelFailed(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
@@ -50,6 +51,17 @@ public final class ModelFailed extends Exception {
         ModelFailed failed = new ModelFailed(Kind.EMPTY, message, null);
         failed.counted = counted;
         return failed;
+    }
+
+    /** The same where all of them went into thinking. */
+    static ModelFailed ofThoughts(String message, Completion counted) {
+        ModelFailed failed = empty(message, counted);
+        failed.onlyThought = true;
+        return failed;
+    }
+
+    boolean onlyThought() {
+        return onlyThought;
     }
 
     static ModelFailed budget(Budget.Limit limit, ModelEntry model) {

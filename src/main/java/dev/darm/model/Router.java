@@ -159,7 +159,12 @@ public final class Router implements TextModel {
     /** Has a model write a few words, by which its speed is known, or its trouble. Never fails. */
     public CompletionStage<?> probe(ModelEntry model) {
         Purse purse = new Purse(forOneQuestion(), world::nanoTime);
-        return ask(model, PROBE, PROBE_TOKENS, purse).handle((said, failure) -> true);
+        return ask(model, PROBE, PROBE_TOKENS, purse)
+                // one that thinks first may come to an end in the tokens of a question
+                .exceptionallyCompose(failure -> ModelFailed.in(failure).onlyThought()
+                        ? ask(model, PROBE, settings.calls().maxTokens(), purse)
+                        : CompletableFuture.failedStage(failure))
+                .handle((said, failure) -> true);
     }
 
     /** One call of that very model, with at most {@code tokens} in its reply; the router learns only its speed by it. */
@@ -463,11 +468,14 @@ public final class Router implements TextModel {
                 share,
                 took,
                 failed.counted(),
-                away ? trouble : "",
+                away || limit.isEmpty() && failed.onlyThought() ? trouble : "",
                 failed.wasNotRead() ? 0 : share.most().tokens());
         if (limit.isPresent()) return ModelFailed.cutShort(limit.get(), model);
         return failed.kind() == ModelFailed.Kind.TOO_SLOW
-                ? new ModelFailed(failed.kind(), failed.getMessage() + " (darm.model.timeout)", failed)
+                ? new ModelFailed(
+                        failed.kind(),
+                        failed.getMessage() + " (darm.model.timeout); its server may still be loading it",
+                        failed)
                 : failed;
     }
 

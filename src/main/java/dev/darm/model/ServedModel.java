@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A model behind a server that speaks like Ollama or like OpenAI; see {@link Dialect}.
  *
- * <p>A failure that may pass (no connection, status 429 or 5xx, an unreadable body) is tried again at once, as often as
+ * <p>A failure that may pass (no connection, status 429 or 5xx, an unreadable body) is tried again, as often as
  * {@link ModelSettings#retries} says and only while time is left: all attempts together take at most {@link
- * ModelSettings#timeout}. A status 4xx means that the request is wrong and is not repeated.
+ * ModelSettings#timeout}. A status 4xx means that the request is wrong and is not repeated. A server that is busy (429, 503) is given the
+ * seconds of its {@code Retry-After}, or else one.
  */
 public final class ServedModel implements TextModel {
 
@@ -31,6 +32,8 @@ public final class ServedModel implements TextModel {
 
     /** As llama.cpp, Ollama and OpenAI say that a prompt does not fit. */
     private static final Pattern TOO_LONG = Pattern.compile("(?i)context[ _](?:length|size|window)");
+
+    private static final Duration USUAL_PAUSE = Duration.ofSeconds(1);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -88,9 +91,19 @@ public final class ServedModel implements TextModel {
             if (response == null) throw unanswered(failure, deadline);
             return CompletableFuture.completedStage(read(response));
         } catch (ModelFailed failed) {
-            boolean again = retriesLeft > 0 && mayPass(failed, response) && nanoTime.getAsLong() < deadline;
-            return again ? attempt(json, deadline, retriesLeft - 1) : CompletableFuture.failedStage(failed);
+            Duration pause = pause(response);
+            if (retriesLeft == 0 || !mayPass(failed, response) || nanoTime.getAsLong() + pause.toNanos() >= deadline)
+                return CompletableFuture.failedStage(failed);
+            return pause.isZero()
+                    ? attempt(json, deadline, retriesLeft - 1)
+                    : http.pause(pause).thenCompose(over -> attempt(json, deadline, retriesLeft - 1));
         }
+    }
+
+    private static Duration pause(HttpCaller.@Nullable Response response) {
+        if (response == null || response.status() != 429 && response.status() != 503) return Duration.ZERO;
+        String seconds = response.headers().getOrDefault("retry-after", "").strip();
+        return seconds.matches("\\d{1,6}") ? Duration.ofSeconds(Long.parseLong(seconds)) : USUAL_PAUSE;
     }
 
     private ModelFailed unanswered(@Nullable Throwable failure, long deadline) {
@@ -126,21 +139,23 @@ public final class ServedModel implements TextModel {
                     "expected a text at %s of at most %d characters".formatted(dialect.text, MAX_CHARS),
                     response.body(),
                     null);
+        String written = text.textValue().strip();
         Completion completion = new Completion(
-                text.textValue().strip(),
+                Thoughts.without(written),
                 body.path("model").asText(settings.name()),
                 body.at(dialect.promptTokens).asInt(0),
                 body.at(dialect.tokens).asInt(0),
                 dialect.sureness(body));
-        if (completion.text().isEmpty() && Dialect.hasThought(body))
-            throw ModelFailed.empty(
+        // some servers keep the thoughts to themselves
+        if (completion.text().isEmpty() && (Dialect.hasThought(body) || !written.isEmpty() || !dialect.isWhole(body)))
+            throw ModelFailed.ofThoughts(
                     "%s: the model %s spent its %d tokens on thinking; switch that off at its server, or raise darm.model.max-tokens and darm.team.answer-tokens"
                             .formatted(address, settings.name(), settings.maxTokens()),
                     completion);
         if (!dialect.isWhole(body) || completion.text().isEmpty())
             throw ModelFailed.empty(
                     address + ": the model " + settings.name() + " said nothing whole in " + settings.maxTokens()
-                            + " tokens",
+                            + " tokens (darm.model.max-tokens, darm.team.answer-tokens)",
                     completion);
         return completion;
     }

@@ -62,6 +62,11 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
         }
     }
 
+    @Override
+    public CompletionStage<?> pause(Duration time) {
+        return new CompletableFuture<Boolean>().completeOnTimeout(true, time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     /** {@code answer}, or a failure that names the address; then the request is given up. */
     private static <T> CompletionStage<T> within(
             URI address, Duration timeout, CompletableFuture<T> answer, Runnable giveUp) {

@@ -33,6 +33,11 @@ public interface HttpCaller {
         return postJson(address, json, timeout);
     }
 
+    /** Completes when {@code time} has passed before a server is asked again; at once where servers are modelled, which are never busy. */
+    default CompletionStage<?> pause(Duration time) {
+        return CompletableFuture.completedStage(true);
+    }
+
     /** Sends any request, and follows no redirection; fails as {@link #postJson} does, and also when the answer is larger than the request allows. */
     default CompletionStage<Response> send(Request request) {
         return CompletableFuture.failedStage(

@@ -638,4 +638,16 @@ class RouterTest {
         world.stop("large");
         assertThat(ask(gated, "Name the river.").text()).isEqualTo("good");
     }
+
+    @Test
+    void aProbeTellsOfAModelThatOnlyThinksAndNotOfOneThatThinksFirst() {
+        world.serve("small", call -> "<think>" + "Hm. ".repeat(5_000));
+        world.serve("large", call -> "<think>" + "Hm. ".repeat(100) + "</think>one two three");
+
+        router.known()
+                .forEach(one -> router.probe(one.model()).toCompletableFuture().join());
+
+        assertThat(router.known().getFirst().trouble()).contains("tokens on thinking");
+        assertThat(router.known().getLast().trouble()).isEmpty();
+    }
 }

@@ -14,9 +14,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -100,6 +104,61 @@ class ServedModelIT {
                 .extracting(ModelFailed::kind)
                 .isEqualTo(Kind.REFUSED);
         assertThat(requests).hasSize(3);
+    }
+
+    @Test
+    void aBusyServerIsGivenTheTimeThatItAsksForIfThereIsAsMuch() throws Exception {
+        List<Duration> pauses = new CopyOnWriteArrayList<>();
+        for (String seconds : List.of("2", "soon", "60")) {
+            Iterator<HttpCaller.Response> replies = List.of(
+                            new HttpCaller.Response(429, "busy", Map.of("retry-after", seconds)),
+                            new HttpCaller.Response(200, "{\"response\":\"yes\"}"))
+                    .iterator();
+            HttpCaller busy = new HttpCaller() {
+                @Override
+                public CompletionStage<Response> postJson(URI address, String json, Duration timeout) {
+                    return CompletableFuture.completedStage(replies.next());
+                }
+
+                @Override
+                public CompletionStage<?> pause(Duration time) {
+                    pauses.add(time);
+                    return CompletableFuture.completedStage(true);
+                }
+            };
+            ServedModel model = new ServedModel(
+                    busy,
+                    () -> 0,
+                    new ModelSettings(
+                            Optional.of(URI.create("http://model")), "tiny", "", Duration.ofSeconds(30), 1, 64));
+
+            if (seconds.equals("60")) assertThat(failure(model)).hasMessageContaining("status 429");
+            else assertThat(ask(model).get().text()).isEqualTo("yes");
+        }
+        assertThat(pauses).containsExactly(Duration.ofSeconds(2), Duration.ofSeconds(1));
+    }
+
+    @Test
+    void thoughtsInTheTextAreNoPartOfTheAnswer() throws Exception {
+        for (String thoughts :
+                List.of("<think>ANSWER: 9\\n</think>\\n", "[THINK]ANSWER: 9[/THINK]", "Is it 9?\\n</think>\\n\\n")) {
+            answering(new Reply(200, "{\"response\":\"" + thoughts + "42\"}"));
+            assertThat(ask(model(0, 5000)).get().text()).isEqualTo("42");
+        }
+        answering(new Reply(200, "{\"response\":\"It ends with </think> there.\"}"));
+        assertThat(ask(model(0, 5000)).get().text()).isEqualTo("It ends with </think> there.");
+
+        answering(new Reply(200, "{\"response\":\"<think>Let me\",\"done_reason\":\"length\"}"));
+        assertThat(failure(model(0, 5000))).hasMessageContaining("tokens on thinking");
+    }
+
+    @Test
+    void anAddressMayBeAllOfThatWhichIsAsked() {
+        for (String whole :
+                List.of("http://a/v1/chat/completions", "http://a/openai/chat/completions", "http://a/api/generate")) {
+            URI url = URI.create(whole);
+            assertThat(Dialect.of(url).address(url)).isEqualTo(url);
+        }
     }
 
     @Test
