@@ -1,5 +1,8 @@
 package dev.darm.agent.team;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.model.Completion;
 import dev.darm.model.Prompt;
 import java.util.ArrayList;
@@ -28,7 +31,13 @@ final class WorkingMemory {
     /** Code as Markdown marks it; a fence that is not closed goes to the end. */
     private static final Pattern CODE = Pattern.compile("(?s)```.*?(?:```|$)|`[^`\\n]++`");
 
-    private static final Pattern TOOL = Pattern.compile("(?m)^[^\\p{L}\\n]{0,4}TOOL ([\\w-]+)[*_]{0,2}:[*_]{0,2}(.*)$");
+    private static final Pattern TOOL =
+            Pattern.compile("(?m)^[^\\p{L}\\n]{0,4}TOOL(?::[*_]{0,2})? ([\\w-]+)[*_]{0,2}:[*_]{0,2}(.*)$");
+
+    /** Before a call in JSON, as Qwen and Mistral were trained to write one whatever they are told. */
+    private static final Pattern TRAINED_CALL = Pattern.compile("(?m)^(?:<tool_call>|\\[TOOL_CALLS] ?\\[?)\\s*(?=\\{)");
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Numbers in brackets; but not from 0, and not as a value in code: {@code x = [1]}, {@code f([1])}. */
     private static final Pattern CITATION =
@@ -181,7 +190,24 @@ final class WorkingMemory {
     /** A reply that asks for a tool does so whatever follows: models go on to make up its result. */
     static Optional<Call> call(String reply) {
         Matcher tool = TOOL.matcher(reply);
-        return tool.find() ? Optional.of(new Call(tool.group(1), tool.group(2).strip())) : Optional.empty();
+        if (tool.find())
+            return Optional.of(new Call(tool.group(1), tool.group(2).strip()));
+        Matcher trained = TRAINED_CALL.matcher(reply);
+        return trained.find() ? Optional.of(inJson(reply.substring(trained.end()))) : Optional.empty();
+    }
+
+    /** A tool takes one text, by whatever name the model gives that. What cannot be read calls no tool that there is, and the model is told so. */
+    private static Call inJson(String text) {
+        try {
+            JsonNode call = JSON.readTree(text);
+            JsonNode given = call.path("arguments");
+            if (given.isObject() && given.size() == 1) given = given.iterator().next();
+            return new Call(
+                    call.path("name").asText("a tool"),
+                    given.isContainerNode() && !given.isEmpty() ? given.toString() : given.asText());
+        } catch (JsonProcessingException e) {
+            return new Call("a tool", "");
+        }
     }
 
     /** Whether a reply is one that a larger model need not write anew. */
@@ -218,18 +244,23 @@ final class WorkingMemory {
     private String withoutCitations(String text) {
         // it was not asked to cite
         if (sources.isEmpty()) return text;
-        Predicate<MatchResult> inCode = inCodeOf(text);
+        Predicate<MatchResult> cites = citesIn(text);
         String without = CITATION.matcher(text)
-                .replaceAll(found -> {
-                    boolean index = found.group().startsWith("[")
-                            && NAME.matcher(text.substring(Math.max(0, found.start() - 42), found.start()))
-                                    .find();
-                    boolean list =
-                            numbers(found).count() > 1 && numbers(found).anyMatch(number -> number > sources.size());
-                    return index || list || inCode.test(found) ? "$0" : "";
-                })
+                .replaceAll(found -> cites.test(found) ? "" : "$0")
                 .strip();
         return without.isEmpty() ? text : without;
+    }
+
+    /** Whether numbers in brackets in {@code text} are those of sources. */
+    private Predicate<MatchResult> citesIn(String text) {
+        Predicate<MatchResult> inCode = inCodeOf(text);
+        return found -> {
+            boolean index = found.group().startsWith("[")
+                    && NAME.matcher(text.substring(Math.max(0, found.start() - 42), found.start()))
+                            .find();
+            boolean list = numbers(found).count() > 1 && numbers(found).anyMatch(number -> number > sources.size());
+            return !index && !list && !inCode.test(found);
+        };
     }
 
     /** All of a reply that marks none. */
@@ -239,10 +270,10 @@ final class WorkingMemory {
         return AnswerQuality.words(answer).equals(List.of("unknown")) ? "" : answer;
     }
 
-    private static IntStream citations(Completion reply) {
+    private IntStream citations(Completion reply) {
         return CITATION.matcher(reply.text())
                 .results()
-                .filter(inCodeOf(reply.text()).negate())
+                .filter(citesIn(reply.text()))
                 .flatMapToInt(WorkingMemory::numbers);
     }
 
@@ -261,14 +292,16 @@ final class WorkingMemory {
                 .filter(number -> number <= sources.size())
                 .mapToObj(number -> sources.get(number - 1))
                 .flatMap(List::stream);
-        String answer = call(reply.text()).isPresent() ? "" : answer(reply.text());
+        Optional<Call> unmet = call(reply.text());
+        String answer = unmet.isPresent() ? "" : answer(reply.text());
         // who overrules another does not rest on that one's sources
         Stream<String> taken = read.stream().filter(one -> one.has(answer)).flatMap(one -> one.sources().stream());
         return new Contribution(
                 role.name(),
-                withoutCitations(reply.text()
-                        .substring(0, Math.min(end, LONGEST_REASONS))
-                        .strip()),
+                unmet.map(call -> "It still asked for " + call.brief() + " when it could call no more tools.")
+                        .orElseGet(() -> withoutCitations(reply.text()
+                                .substring(0, Math.min(end, LONGEST_REASONS))
+                                .strip())),
                 answer,
                 role.weight(),
                 Stream.concat(taken, cited).distinct().toList(),

@@ -81,4 +81,41 @@ class WorkingMemoryTest {
         assertThat(result.why()).contains("darm.team.working-memory");
         assertThat(prompts()).isEmpty();
     }
+
+    @Test
+    void aToolIsCalledAlsoInTheFormThatAModelWasTrainedOn() {
+        for (String reply : List.of(
+                "TOOL: calculator: 17+25",
+                "<tool_call>\n{\"name\": \"calculator\", \"arguments\": {\"expression\": \"17+25\"}}\n</tool_call>",
+                "[TOOL_CALLS][{\"name\": \"calculator\", \"arguments\": \"17+25\"}]"))
+            assertThat(WorkingMemory.call(reply)).as(reply).contains(new WorkingMemory.Call("calculator", "17+25"));
+        assertThat(WorkingMemory.call("<tool_call>{\"name\": "))
+                .as("it is no answer either")
+                .isPresent();
+        assertThat(WorkingMemory.call("ANSWER: Qwen writes <tool_call>{…} for that."))
+                .isEmpty();
+    }
+
+    @Test
+    void anIndexCitesNoSourceAndAWishForAToolThatIsLeftOverIsTold() {
+        bench.tools.put("look", new TeamTool() {
+            @Override
+            public String use() {
+                return "give anything";
+            }
+
+            @Override
+            public CompletionStage<List<Excerpt>> call(Client client, String argument) {
+                return CompletableFuture.completedStage(List.of(new Excerpt("a.md:1", "The pump is red.")));
+            }
+        });
+        String team = "layers = [{ name = one, agents = [{ name = a, role = anna, tools = [look] }] }]";
+        bench.world.serve(
+                "small",
+                call -> call.prompt().contains("pump is red") ? "ANSWER: use a[1] in the loop" : "TOOL look: loops");
+        assertThat(bench.run(team, "How to loop?").sources()).isEmpty();
+
+        for (String model : List.of("small", "large")) bench.world.serve(model, call -> "TOOL look: loops");
+        assertThat(bench.run(team, "How to loop twice?").toString()).contains("still asked for look");
+    }
 }
