@@ -400,10 +400,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         .further(
                                 again.instead(),
                                 TimeOfQuestion.of(
-                                                again.inquiry().question(),
-                                                found,
-                                                today(again.inquiry().filter()))
-                                        .found())
+                                        again.inquiry().question(),
+                                        found,
+                                        today(again.inquiry().filter())))
                 : Optional.empty();
         if (further.isEmpty()) abstain(again.inquiry(), again.before().context(), again.found() == null ? LATE : "");
         else write(again.inquiry(), further.get());

@@ -97,7 +97,7 @@ public final class ModelInference {
 
     /** The claims that a model is given with {@code question}, the best first. */
     static List<Candidate> sources(String question, Found.Context context) {
-        return best(question, context, List.of());
+        return best(question, VoidDocuments.without(question, context), List.of());
     }
 
     /**

@@ -105,6 +105,10 @@ final class OneValue {
     private static final Pattern HAVING = Pattern.compile(
             "(?<!\\p{L})(?:has|have|owns?|keeps?|contains?|needs?|hat|haben|besitzt|tienen?|possède) (?:now )?\\d\\S*+ (.++)");
 
+    /** Before an amount of which a thing has one, though the article says "a". */
+    private static final Pattern MEASURE = Pattern.compile(
+            " (?:has|have) an? (?:\\p{L}++ )?(?:capacity|size|limit|quota|budget|price|weight|height|length|width|depth|area|range|voltage|speed|salary|population|timeout) of$");
+
     /** Units of which one thing may be given in several. */
     private static final Pattern UNIT =
             Pattern.compile("\\p{L}{1,2}|[kmgt](?:ib|wh|hz)|(?:second|minute|hour|day|week|month|year)s?|now");
@@ -162,7 +166,8 @@ final class OneValue {
                 && now.subList(0, same).stream().noneMatch(EQUALS::contains)) return false;
         if (now.subList(0, same).stream().anyMatch(OF_MANY::contains) && !now.contains("only")) return false;
         // a brother may have another
-        if (now.subList(0, same).stream().anyMatch(INDEFINITE::contains)) return false;
+        String lead = MEASURE.matcher(String.join(" ", now.subList(0, same))).replaceFirst("");
+        if (words(lead).stream().anyMatch(INDEFINITE::contains)) return false;
         if (EQUALS.contains(last) || number(now.get(same)) && number(before.get(same))) return true;
         int place = behind(now, same);
         return place > 0

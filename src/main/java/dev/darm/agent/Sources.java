@@ -37,9 +37,10 @@ record Sources(Found.Context context, List<Candidate> claims, List<Bridge> path,
         return new Sources(context, all, steps, last);
     }
 
-    /** For the second try, with what was {@code found} for {@code instead}; empty when that is nothing new. */
-    Optional<Sources> further(String instead, Found.Context found) {
-        List<Candidate> further = ModelInference.further(instead, found, claims);
+    /** For the second try, with what was found for {@code instead}; empty when that is nothing new. */
+    Optional<Sources> further(String instead, TimeOfQuestion timely) {
+        List<Candidate> further =
+                ModelInference.further(instead, VoidDocuments.without(timely.question(), timely.found()), claims);
         return further.isEmpty() ? Optional.empty() : Optional.of(new Sources(context, further, path, true));
     }
 

@@ -41,7 +41,8 @@ record TimeOfQuestion(String question, Found.Context found) {
                 .limit(LOOKED_AT)
                 .forEach(one -> ValidTime.of(one.claim().text()).ifPresent(time -> stated.put(one, time)));
         TimeOfQuestion asAsked = new TimeOfQuestion(question, found);
-        if (stated.isEmpty()) return asAsked;
+        if (stated.isEmpty())
+            return ValidTime.askedIn(question).map(asAsked::byDatesOfNotes).orElse(asAsked);
         if (ValidTime.namesYear(question))
             return ValidTime.askedIn(question)
                     .map(then -> asAsked.at(then, stated))
@@ -90,6 +91,35 @@ record TimeOfQuestion(String question, Found.Context found) {
         return best == 0 || best < terms.size() || saidOutright
                 ? this
                 : new TimeOfQuestion(then.rest(), found.with(ofThen));
+    }
+
+    /** Without the values that notes of a later time have put in the place of one from before: "What was the limit in June 2026?". */
+    private TimeOfQuestion byDatesOfNotes(ValidTime.Named then) {
+        List<String> terms = found.question(then.rest()).terms();
+        String year = String.valueOf(then.time().first().getYear());
+        List<Candidate> fitting = found.candidates().stream()
+                .limit(LOOKED_AT)
+                .filter(one -> !terms.isEmpty() && one.terms().containsAll(terms))
+                .toList();
+        // one that names the year tells of that time itself, whenever it was written
+        if (fitting.stream().anyMatch(one -> one.claim().text().contains(year))) return this;
+        String last = then.time().last().toString();
+        Predicate<Candidate> later =
+                one -> one.time().compareTo(last) > 0 && !one.time().startsWith(last);
+        List<Candidate> before = fitting.stream()
+                .filter(one -> !one.time().isEmpty())
+                .filter(later.negate())
+                .toList();
+        boolean changed = fitting.stream().filter(later).anyMatch(one -> before.stream()
+                .anyMatch(old -> Dissent.outdates(one, old)
+                        || Outdating.replaces(one.claim().text(), old.claim().text())));
+        return changed
+                ? new TimeOfQuestion(
+                        then.rest(),
+                        found.with(found.candidates().stream()
+                                .filter(later.negate())
+                                .toList()))
+                : this;
     }
 
     private TimeOfQuestion on(LocalDate today, Map<Candidate, ValidTime> stated) {

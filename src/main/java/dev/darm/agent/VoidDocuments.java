@@ -24,9 +24,7 @@ final class VoidDocuments {
     /** The outcome of {@code judge} on what was {@code found}; where that is such a document's word, the outcome without these, or no answer with the reason. */
     static Outcome passedOver(String question, Found.Context found, Function<Found.Context, Outcome> judge) {
         Outcome outcome = judge.apply(found);
-        List<Candidate> valid = found.candidates().stream()
-                .filter(one -> mayAnswer(question, one))
-                .toList();
+        List<Candidate> valid = without(question, found).candidates();
         if (valid.size() == found.candidates().size()
                 || outcome instanceof Supported sure && valid.contains(sure.candidate())) return outcome;
         if (judge.apply(found.with(valid)) instanceof Supported other) return other;
@@ -37,6 +35,13 @@ final class VoidDocuments {
                         .formatted(DocumentStatus.in(only.candidate().heading()).orElse("void")),
                 List.of(only.candidate()),
                 only.support());
+    }
+
+    /** Those of what was {@code found} that may answer {@code question}. */
+    static Found.Context without(String question, Found.Context found) {
+        return found.with(found.candidates().stream()
+                .filter(one -> mayAnswer(question, one))
+                .toList());
     }
 
     /** That which a second document says too may hold by that one. */

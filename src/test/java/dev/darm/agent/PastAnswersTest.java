@@ -144,4 +144,26 @@ class PastAnswersTest {
         assertThat(asOf("2020-06-30")).contains("5518");
         assertThat(asOf("2020-07-01")).contains("7730");
     }
+
+    @Test
+    void aMonthInTheQuestionGetsTheValueThatTheNotesHadThen() throws IOException {
+        agent.learn(
+                "2025-03-10.md",
+                "The solar battery has a capacity of 100 Ah.\n\nGrafana runs on Basalt.\n\nA pump was bought.");
+        agent.learn(
+                "2025-09-15.md",
+                "The solar battery has a capacity of 200 Ah.\n\nGrafana runs on Quartz.\n\nA fuse was bought.");
+
+        assertThat(agent.ask("What was the capacity of the solar battery in June 2025?")
+                        .text())
+                .contains("100 Ah");
+        assertThat(agent.ask("What was the capacity of the solar battery in October 2025?")
+                        .text())
+                .doesNotContain("100 Ah");
+        assertThat(agent.ask("What was the capacity of the solar battery on 15 September 2025?")
+                        .text())
+                .doesNotContain("100 Ah");
+        assertThat(agent.ask("Where did Grafana run in June 2025?").text()).contains("Basalt");
+        assertThat(agent.ask("What was bought in June 2025?").text()).isEmpty();
+    }
 }

@@ -2,8 +2,11 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.model.Completion;
+import dev.darm.model.TextModel;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +76,23 @@ class VoidDocumentsTest {
                     "# Changelog\n\n## [1.2.0] - 2024-02-01\n\n- The lamp dims now.\n\n## [1.1.1] - 2023-03-05\n\n- The wick lasts longer.\n");
 
             assertThat(agent.ask("When was version 1.1.1 released?").text()).contains("2023-03-05");
+        }
+    }
+
+    @Test
+    void aModelIsGivenSuchADocumentOnlyForAQuestionOnThePast() throws IOException {
+        TextModel citing = prompt -> CompletableFuture.completedStage(new Completion(
+                prompt.text().contains("MongoDB")
+                        ? "We store the orders in MongoDB [1]."
+                        : "UNKNOWN: Orders were stored somewhere.",
+                "m",
+                0,
+                0));
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty(), Optional.of(citing))) {
+            agent.learn("3.md", "# ADR-3: Storage\n\n**Status:** Superseded by ADR-9" + DECISION);
+
+            assertThat(agent.ask(QUESTION).abstained()).isTrue();
+            assertThat(agent.ask("Where did we store orders?").text()).contains("MongoDB");
         }
     }
 }

@@ -394,7 +394,7 @@ public final class Saying {
         List<String> two = other.words.subList(before, otherEnd);
         if (one.containsAll(two) || two.containsAll(one)) return false;
         if (before == 0) return false;
-        boolean named = isName(before, end) && other.isName(before, otherEnd);
+        boolean named = isProduct(before, end) && other.isProduct(before, otherEnd);
         List<String> first = words.subList(0, before);
         String last = first.getLast();
         boolean property = first.stream().anyMatch(PROPERTIES::contains);
@@ -410,6 +410,11 @@ public final class Saying {
                 && behind == 0
                 && ROOMS.contains(one.getLast())
                 && ROOMS.contains(two.getLast());
+    }
+
+    /** A name, with or without a version behind it: "PostgreSQL 16". */
+    private boolean isProduct(int from, int to) {
+        return isName(from, to - from > 1 && isNumber(words.get(to - 1)) ? to - 1 : to);
     }
 
     private boolean isName(int from, int to) {

@@ -130,4 +130,14 @@ class SayingTest {
                         "On Sundays the pool opens at 8."))
                 .isFalse();
     }
+
+    @Test
+    void aNameMayHaveAVersion() {
+        Saying database = Saying.of("The staging database is PostgreSQL 16.");
+
+        assertThat(database.disagrees(Saying.of("The staging database is MySQL 8.")))
+                .isTrue();
+        assertThat(database.disagrees(Saying.of("The staging database is PostgreSQL.")))
+                .isFalse();
+    }
 }
