@@ -831,12 +831,48 @@ paths:
           description: "data, each with the id memory or team/NAME"
           content: {application/json: {schema: {type: object}}}
         "503": {$ref: "#/components/responses/Error"}
+  /darm/v1/models/{name}:
+    get:
+      summary: One of these
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}, description: "memory, or team%2FNAME"}
+      responses:
+        "200":
+          description: as in the list
+          content: {application/json: {schema: {type: object}}}
+        "404": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
+  /darm/v1/responses:
+    post:
+      summary: The same as chat completions, in the form of OpenAI's Responses API
+      description: No conversation is kept, so previous_response_id and conversation are refused.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [model, input]
+              properties:
+                model: {type: string, description: "memory, or team/NAME"}
+                input: {description: "the question, or a list of messages"}
+                stream: {type: boolean, default: false}
+      responses:
+        "200":
+          description: a response with one message, which has the answer and its sources
+          content: {application/json: {schema: {type: object}}, text/event-stream: {schema: {type: string}}}
+        "400": {$ref: "#/components/responses/Error"}
+        "401": {$ref: "#/components/responses/Error"}
+        "404": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
+        "429": {$ref: "#/components/responses/Error"}
+        "503": {$ref: "#/components/responses/Error"}
   /darm/v1/chat/completions:
     post:
       summary: A question to memory or a task for a team, as OpenAI's clients ask a model
       description: >
         The last message of the user is the question; for memory the user's earlier ones say what "it" is. Other fields and messages are passed over.
-        A team takes the right to write, and its run ends some ten seconds after the client has left.
+        A team takes the right to write, and its run ends some ten seconds after the client has left. A run that finds no model or no room within a second is a 503.
       requestBody:
         required: true
         content:
@@ -2434,10 +2470,20 @@ components:
         passage: {type: string, description: the hash of the passage}
     Path:
       type: object
-      required: [said, claims]
+      required: [said, claims, past]
       properties:
         said: {type: string, description: "where it leads, or by which laws it counts"}
         claims: {type: array, items: {$ref: "#/components/schemas/Side"}}
+        past:
+          type: array
+          description: those of its claims that memory holds, but would not answer with; the first 100 claims of a reply are looked at
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {type: string}
+              outdatedBy: {type: object, description: "the claim that has taken its place, as recall gives it"}
+              status: {type: string, description: "by which its only document says that it does not hold, such as superseded"}
     Paths:
       type: object
       required: [paths, unknown]

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class TeamsIT {
 
+    private static final List<String> FORMS_OF_CHAT = List.of("whole", "streamed", "response", "streamedResponse");
+
     private static final CompletableFuture<Boolean> HANGING = new CompletableFuture<>();
 
     @TempDir
@@ -204,7 +206,7 @@ class TeamsIT {
         String node = cluster.address(0);
 
         JsonNode memory = NodeClients.chat(node, "any", "memory", "What is Morwen?", "In which harbour does it lie?");
-        for (String form : List.of("whole", "streamed"))
+        for (String form : FORMS_OF_CHAT)
             assertThat(memory.path(form).asText()).contains("Flensburg", "boat.md, line 1");
         cluster.call(
                 0,
@@ -223,6 +225,11 @@ class TeamsIT {
         assertThat(NodeClients.chat(node, ofAda, "memory", locker).path("whole").asText())
                 .isNotEmpty()
                 .doesNotContain("61");
+        assertThat(NodeClients.chat(node, ofAda.substring(0, ofAda.length() - 1), "memory", locker)
+                        .path("status")
+                        .asInt())
+                .as("a token that was cut short")
+                .isEqualTo(401);
         assertThat(NodeClients.chat(node, "any", "gpt", "Hello").toString()).contains("404", "no model 'gpt'");
 
         ok(cluster.tell(
@@ -240,7 +247,8 @@ class TeamsIT {
                     .isEqualTo(401);
             JsonNode team = NodeClients.chat(node, cluster.token(), "team/chatter", "What is the code of the gate?");
             assertThat(team.path("models").toString()).contains("memory", "team/chatter");
-            for (String form : List.of("whole", "streamed"))
+            assertThat(team.path("retrieved").asText()).isEqualTo("team/chatter");
+            for (String form : FORMS_OF_CHAT)
                 assertThat(team.path(form).asText()).startsWith("4100").contains("Source: hut.md:1");
 
             Path slow = Path.of(team("slow", "count = 1"));
@@ -251,11 +259,16 @@ class TeamsIT {
                             .toString(),
                     "Hello"));
             JsonNode late = NodeClients.chat(node, cluster.token(), "team/slow", "Wait for nobody.");
-            for (String form : List.of("whole", "streamed"))
+            for (String form : FORMS_OF_CHAT)
                 assertThat(late.path(form).asText()).startsWith("No answer.").contains("budget of time");
         } finally {
             ok(cluster.tell("models", "remove", "scripted"));
         }
+        // a run that takes more than a second to fail says so in its text
+        assertThat(NodeClients.chat(node, cluster.token(), "team/chatter", "Is any model there?")
+                        .toString())
+                .containsAnyOf("\"status\":503", "No answer.")
+                .contains("no model");
     }
 
     @Test

@@ -21,23 +21,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
- * The endpoint for chat programs, in the form of OpenAI's chat completions: memory and each team stand in the place of a model. The last message of the user is the
+ * The endpoint for chat programs, in the forms of OpenAI's chat completions and responses: memory and each team stand in the place of a model. The last message of the user is the
  * question; the user's earlier ones say what "it" is. All else of a request, such as a system prompt or tools, is passed over.
  */
 final class ChatHandler {
 
     static final String BODY = "{\"model\": \"memory\", \"messages\": [{\"role\": \"user\", \"content\": \"…\"}]}";
 
+    static final String BODY_OF_RESPONSE = "{\"model\": \"memory\", \"input\": \"…\"}, or a list of messages as input";
+
+    /** Files and selections, as editors put them into a message. */
+    private static final Pattern ATTACHED = Pattern.compile("(?ms)^ {0,3}(`{3,}+)[^`\\n]*+\\n.*?^ {0,3}\\1");
+
+    private static final Pattern POINTING = Pattern.compile("(?i)\\b(?:this|these|following|above|below|it)\\b");
+
+    /** The ends of a run at which no model has answered, and another try may do better. */
+    private static final Set<String> UNAVAILABLE = Set.of("NO_MODEL", "NO_ROOM");
+
     private static final String MEMORY = "memory";
     private static final String TEAM = "team/";
 
     /** Seconds after which a client that waits for a team gets a sign of life. */
     private static final int WAIT = 5;
+
+    /** Seconds for which the status of a reply waits for a run that fails at once. */
+    private static final int FIRST_WAIT = 1;
 
     private final NodeCalls node;
     private final Supplier<World> world;
@@ -51,41 +66,106 @@ final class ChatHandler {
     }
 
     CompletionStage<HttpResponse> models(HttpRequest request) {
+        return names(request).thenApply(names -> {
+            ObjectNode list = object().put("object", "list");
+            list.putArray("data").addAll(names.stream().map(ChatHandler::model).toList());
+            return Replies.json(list);
+        });
+    }
+
+    /** @param name as it stands in a path */
+    CompletionStage<HttpResponse> model(HttpRequest request, String name) {
+        String asked = name.replaceAll("%2[Ff]", "/");
+        return names(request).thenApply(names -> {
+            if (!names.contains(asked)) throw unknown(asked);
+            return Replies.json(model(asked));
+        });
+    }
+
+    private CompletionStage<List<String>> names(HttpRequest request) {
         return node.call("/darm/teams", Optional.empty(), GatewayRoutes.token(request))
                 .thenApply(ChatHandler::body)
                 .thenApply(teams -> {
                     List<String> names = new ArrayList<>(List.of(MEMORY));
                     teams.path("teams").forEach(team -> names.add(TEAM + team.asText()));
-                    ObjectNode list = object().put("object", "list");
-                    ArrayNode data = list.putArray("data");
-                    names.forEach(name -> data.addObject()
-                            .put("id", name)
-                            .put("object", "model")
-                            .put("created", 0)
-                            .put("owned_by", "darm"));
-                    return Replies.json(list);
+                    return names;
                 });
     }
 
-    CompletionStage<HttpResponse> answer(HttpRequest request, ByteString bytes, Caller caller) {
+    private static ObjectNode model(String name) {
+        return object().put("id", name).put("object", "model").put("created", 0).put("owned_by", "darm");
+    }
+
+    private static Refusal unknown(String model) {
+        return Refusal.notFound(
+                "unknown-model",
+                "there is no model '" + model + "' here",
+                "one that /darm/v1/models lists, such as " + MEMORY);
+    }
+
+    CompletionStage<HttpResponse> complete(HttpRequest request, ByteString bytes, Caller caller) {
         ObjectNode body = Json.object(bytes.toArray(), BODY);
         String model = Json.text(body, "model", BODY);
-        List<String> said = saidByUser(body);
-        ChatForm form = new ChatForm(
+        ChatReply form = new ChatForm(
                 model, body.path("stream").asBoolean(), world.get().now().getEpochSecond());
-        Optional<String> token = GatewayRoutes.token(request);
+        return answer(model, saidByUser(body.path("messages"), BODY), form, GatewayRoutes.token(request), caller);
+    }
+
+    CompletionStage<HttpResponse> respond(HttpRequest request, ByteString bytes, Caller caller) {
+        ObjectNode body = Json.object(bytes.toArray(), BODY_OF_RESPONSE);
+        String model = Json.text(body, "model", BODY_OF_RESPONSE);
+        for (String kept : List.of("previous_response_id", "conversation"))
+            if (body.hasNonNull(kept))
+                throw Refusal.badRequest(
+                        "nothing-kept",
+                        "'" + kept + "' is given, but no conversation is kept here",
+                        "the earlier messages in 'input'");
+        JsonNode input = body.path("input");
+        JsonNode messages = input.isTextual()
+                ? body.arrayNode().add(object().put("role", "user").put("content", input.asText()))
+                : input;
+        ChatReply form = new ResponseForm(
+                model, body.path("stream").asBoolean(), world.get().now().getEpochSecond());
+        return answer(model, saidByUser(messages, BODY_OF_RESPONSE), form, GatewayRoutes.token(request), caller);
+    }
+
+    private CompletionStage<HttpResponse> answer(
+            String model, List<String> said, ChatReply form, Optional<String> token, Caller caller) {
         if (model.equals(MEMORY))
-            return call("/darm/ask", forUser(question(said), caller), token).thenApply(answer -> HttpResponse.create()
-                    .withEntity(HttpEntities.create(
-                            form.type(), form.whole(answer.path("id").asText(), ToolText.answerForPeople(answer), 0))));
-        if (!model.startsWith(TEAM))
-            throw Refusal.notFound(
-                    "unknown-model",
-                    "there is no model '" + model + "' here",
-                    "one that /darm/v1/models lists, such as " + MEMORY);
+            return call(
+                            "/darm/ask",
+                            forUser(
+                                    question(said.stream()
+                                            .map(ChatHandler::withoutAttached)
+                                            .toList()),
+                                    caller),
+                            token)
+                    .thenApply(answer -> HttpResponse.create()
+                            .withEntity(HttpEntities.create(
+                                    form.type(),
+                                    form.whole(answer.path("id").asText(), ToolText.answerForPeople(answer), 0))));
+        if (!model.startsWith(TEAM)) throw unknown(model);
         ObjectNode run = object().put("team", model.substring(TEAM.length())).put("task", said.getLast());
-        return call("/darm/teams/run", forUser(run, caller), token).thenApply(job -> HttpResponse.create()
-                .withEntity(HttpEntities.createChunked(form.type(), untilDone(job, form, token))));
+        return call("/darm/teams/run", forUser(run, caller), token)
+                .thenCompose(begun -> again(begun.path("id").asText(), FIRST_WAIT, token))
+                .thenApply(job -> {
+                    JsonNode result = job.path("result");
+                    if (UNAVAILABLE.contains(result.path("stop").asText())
+                            && result.path("answer").asText().isEmpty())
+                        throw new Refusal(
+                                503,
+                                "team-unavailable",
+                                result.path("why").asText(),
+                                "another try later; `./darm models probe` tries the models");
+                    return HttpResponse.create()
+                            .withEntity(HttpEntities.createChunked(form.type(), untilDone(job, form, token)));
+                });
+    }
+
+    /** Memory is asked the words around blocks of code, unless these point at them: it would look for each name in the code. */
+    static String withoutAttached(String message) {
+        String rest = ATTACHED.matcher(message).replaceAll("").strip();
+        return rest.endsWith("?") && !POINTING.matcher(rest).find() ? rest : message;
     }
 
     /** Leaves out what was told for other users than that of the token. */
@@ -94,16 +174,16 @@ final class ChatHandler {
         return request;
     }
 
-    private static List<String> saidByUser(ObjectNode body) {
+    private static List<String> saidByUser(JsonNode messages, String expected) {
         List<String> said = new ArrayList<>();
-        for (JsonNode message : body.path("messages")) {
+        for (JsonNode message : messages) {
             JsonNode content = message.path("content");
             if (message.path("role").asText().equals("user"))
                 said.add(content.isArray() ? String.join("\n", content.findValuesAsText("text")) : content.asText(""));
         }
         if (said.isEmpty() || said.getLast().isBlank())
             throw Refusal.badRequest(
-                    "empty-question", "the last message of the user has no text, or there is none", BODY);
+                    "empty-question", "the last message of the user has no text, or there is none", expected);
         return said;
     }
 
@@ -120,7 +200,7 @@ final class ChatHandler {
     }
 
     /** Signs of life, and then the answer. A client that leaves before ends the run, which nobody else could read. */
-    private Source<ByteString, ?> untilDone(JsonNode begun, ChatForm form, Optional<String> token) {
+    private Source<ByteString, ?> untilDone(JsonNode begun, ChatReply form, Optional<String> token) {
         String id = begun.path("id").asText();
         return Source.unfoldAsync(Optional.of(begun), (Optional<JsonNode> job) -> {
                     if (job.isEmpty())
@@ -133,18 +213,19 @@ final class ChatHandler {
                         return CompletableFuture.completedStage(
                                 Optional.of(Pair.create(Optional.<JsonNode>empty(), last)));
                     }
-                    return again(id, token)
+                    return again(id, WAIT, token)
                             .thenApply(next -> Optional.of(Pair.create(Optional.of(next), form.signOfLife())));
                 })
                 .watchTermination((any, ended) -> ended.whenComplete((done, failure) ->
                         node.call("/darm/teams/cancel", Optional.of(object().put("job", id)), token)));
     }
 
-    private CompletionStage<JsonNode> again(String id, Optional<String> token) {
-        return node.call("/darm/teams/jobs/" + id + "?wait=" + WAIT, Optional.empty(), token)
+    private CompletionStage<JsonNode> again(String id, int seconds, Optional<String> token) {
+        return node.call("/darm/teams/jobs/" + id + "?wait=" + seconds, Optional.empty(), token)
                 .thenApply(reply -> reply.status() == 200
                         ? reply.body()
-                        : object().put("done", true)
+                        : object().put("id", id)
+                                .put("done", true)
                                 .put(
                                         "failure",
                                         reply.body().at("/error/message").asText()));

@@ -47,8 +47,10 @@ public enum Endpoint {
     WITHDRAW("POST", "/darm/withdraw", Right.WRITE),
     MCP("POST", "/darm/mcp", Right.READ),
     CHAT_MODELS("GET", "/darm/v1/models", Right.READ),
+    CHAT_MODEL("GET", "/darm/v1/models/{name}", Right.READ),
     // a team takes the right of its own endpoint
     CHAT("POST", "/darm/v1/chat/completions", Right.READ),
+    CHAT_RESPONSE("POST", "/darm/v1/responses", Right.READ),
     CHAIN("GET", "/darm/chain", Right.READ),
     CHAIN_VERIFY("GET", "/darm/chain/verify", Right.READ),
     CHECK_PROOF("POST", "/darm/chain/proof/verify", Right.READ),
@@ -186,7 +188,13 @@ public enum Endpoint {
         return method + " " + path;
     }
 
-    static String all() {
-        return String.join(", ", Arrays.stream(values()).map(Endpoint::toString).toList());
+    /** Those whose paths begin with {@code beginning}, in words. */
+    static String all(String beginning) {
+        return String.join(
+                ", ",
+                Arrays.stream(values())
+                        .filter(one -> one.path.startsWith(beginning))
+                        .map(Endpoint::toString)
+                        .toList());
     }
 }

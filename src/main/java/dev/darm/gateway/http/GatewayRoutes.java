@@ -11,6 +11,7 @@ import akka.http.javadsl.server.Route;
 import akka.http.scaladsl.model.EntityStreamException;
 import akka.management.javadsl.ManagementRouteProvider;
 import akka.management.javadsl.ManagementRouteProviderSettings;
+import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Caller;
 import dev.darm.gateway.port.ConversionPort;
 import dev.darm.gateway.port.GatewayDoor;
@@ -42,6 +43,8 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     /** A node that leaves still takes these, and all that only reads: clients follow and end the jobs that it finishes. */
     private static final Set<Endpoint> NO_NEW_WORK =
             Set.of(Endpoint.LEAVE, Endpoint.TEAM_CANCEL, Endpoint.ADAPTER_CANCEL);
+
+    private static final String OF_CHATS = "/darm/v1/";
 
     private final ExtendedActorSystem system;
     private final GatewayDoor door;
@@ -105,11 +108,17 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
         Optional<String> token = token(request);
         Caller caller = door.admit(token, endpoint.right());
         // an agent with a mistyped token would read as nobody, and so what was told for other users
-        if (endpoint == Endpoint.MCP && token.isPresent() && caller.equals(Caller.ANYBODY))
-            door.admit(token, Right.WRITE);
+        if (caller.equals(Caller.ANYBODY)
+                && token.filter(shown -> isMeantToTell(endpoint, shown)).isPresent()) door.admit(token, Right.WRITE);
         if (endpoint.right().changes() && endpoint.method().equals("POST") && !NO_NEW_WORK.contains(endpoint))
             door.requireOpen();
         return caller;
+    }
+
+    /** Whether {@code token} is to say who asks. Chat programs want some key, so there any word will do that does not look like an agent's token. */
+    private static boolean isMeantToTell(Endpoint endpoint, String token) {
+        boolean chat = endpoint == Endpoint.CHAT || endpoint == Endpoint.CHAT_RESPONSE;
+        return endpoint == Endpoint.MCP || chat && AgentToken.resembles(token);
     }
 
     /** The header that has it. */
@@ -157,7 +166,10 @@ public final class GatewayRoutes extends AllDirectives implements ManagementRout
     private static Refusal noEndpoint(String method, String path) {
         Set<String> methods = Endpoint.methods(path);
         return methods.isEmpty()
-                ? Refusal.notFound("no-such-path", "there is no " + path, "one of " + Endpoint.all())
+                ? Refusal.notFound(
+                        "no-such-path",
+                        "there is no " + path,
+                        "one of " + Endpoint.all(path.startsWith(OF_CHATS) ? OF_CHATS : ""))
                 : new Refusal(405, "wrong-method", method + " does not apply to " + path, String.join(" or ", methods));
     }
 

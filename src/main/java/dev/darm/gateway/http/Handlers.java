@@ -283,7 +283,11 @@ final class Handlers {
             case CHAT_MODELS -> chat.models(request);
             case CHAT ->
                 body(request, settings.maxBodySize(), ChatHandler.BODY)
-                        .thenCompose(body -> chat.answer(request, body, caller));
+                        .thenCompose(body -> chat.complete(request, body, caller));
+            case CHAT_MODEL -> chat.model(request, match.segments().getOrDefault("name", ""));
+            case CHAT_RESPONSE ->
+                body(request, settings.maxBodySize(), ChatHandler.BODY_OF_RESPONSE)
+                        .thenCompose(body -> chat.respond(request, body, caller));
             case EVENTS -> throw new IllegalArgumentException("a stream, not a reply: see events()");
         };
     }

@@ -83,6 +83,11 @@ public record AgentToken(String agent, Set<Right> rights, LocalDate until, Optio
         return parts.length == 4 && AgentSource.isName(parts[0]) ? Optional.of(parts[0]) : Optional.empty();
     }
 
+    /** Whether {@code text} may have been meant for an agent's token, and was cut short or mistyped. */
+    public static boolean resembles(String text) {
+        return text.contains(PARTED);
+    }
+
     private static String proof(String said, String secret) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");

@@ -27,4 +27,14 @@ class ChatFormTest {
         for (String code : List.of("```\n#include <stdio.h>\nList<String> all = vec![1];\n```", "make \\\nall"))
             assertThat(shown(code)).isEqualTo(code);
     }
+
+    @Test
+    void codeThatAnEditorAttachesIsNoPartOfAQuestionThatDoesNotPointAtIt() {
+        String file = "```js src/a.js\nconst a = foo(1);\n```\n";
+
+        assertThat(ChatHandler.withoutAttached(file + "Where does the press stand?"))
+                .isEqualTo("Where does the press stand?");
+        for (String whole : List.of(file + "What does this mean?", file, "What is ```ls```?", "Why?\n```\nnot closed"))
+            assertThat(ChatHandler.withoutAttached(whole)).isEqualTo(whole);
+    }
 }
