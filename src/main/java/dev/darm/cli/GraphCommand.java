@@ -71,12 +71,22 @@ final class GraphCommand {
         }
 
         static void claims(JsonNode path, PrintWriter out) {
-            for (JsonNode claim : path.path("claims"))
+            for (JsonNode claim : path.path("claims")) {
+                String heading = claim.at("/sources/0/heading").asText("");
                 out.printf(
-                        "  %s  (%s; %s)%n",
-                        claim.path("text").asText(),
+                        "  %s  (%s; %s%s)%n",
+                        AskCommand.text(claim),
                         claim.path("support").asText(),
-                        claim.at("/sources/0/uri").asText());
+                        claim.at("/sources/0/uri").asText(),
+                        heading.isEmpty() ? "" : ", " + heading);
+                for (JsonNode past : path.path("past"))
+                    if (past.path("id").equals(claim.path("id")))
+                        out.println(
+                                past.hasNonNull("outdatedBy")
+                                        ? "    outdated by " + AskCommand.text(past.path("outdatedBy"))
+                                        : "    its document calls itself "
+                                                + past.path("status").asText());
+            }
         }
 
         static void paths(JsonNode reply, PrintWriter out) {
@@ -170,7 +180,7 @@ final class GraphCommand {
         }
 
         private static void evidence(String verdict, JsonNode path, PrintWriter out) {
-            out.println(verdict + ":");
+            out.println(verdict + (path.path("past").isEmpty() ? ":" : " what no longer holds:"));
             claims(path, out);
             if (!path.path("said").asText().isEmpty())
                 out.println("  for " + path.path("said").asText());

@@ -79,6 +79,12 @@ final class MemoryImportCommand implements Callable<Integer> {
     @Nullable
     String agent;
 
+    @Option(
+            names = "--also-withdrawn",
+            description =
+                    "Bring back what this fleet has withdrawn since, also where that was by an edit of its document or an agent's correction.")
+    boolean alsoWithdrawn;
+
     @Mixin
     Target target = new Target();
 
@@ -134,23 +140,33 @@ final class MemoryImportCommand implements Callable<Integer> {
                 Plural.of(documents.size(), "document"),
                 Plural.of(told, "word"),
                 held == 0 ? "" : " (" + held + " more were known)",
-                Plural.of(memory.passedOver() + withdrawn, "claim"));
+                Plural.of(memory.passedOver(), "claim"));
+        if (memory.givenUp() + withdrawn > 0)
+            out.printf(
+                    "Left out %s that held in the file, and that this fleet has withdrawn or superseded since.%s%n",
+                    Plural.of(memory.givenUp() + withdrawn, "claim"),
+                    alsoWithdrawn ? "" : " --also-withdrawn brings back those that were withdrawn.");
         if (memory.known() > 0)
             out.printf("The fleet holds %s from the same documents already.%n", Plural.of(memory.known(), "claim"));
         out.flush();
         return (refused.isEmpty() ? ExitCode.OK : ExitCode.BAD_INPUT).code();
     }
 
-    private static void passOverOutdated(NodeApi api, ExportedMemory memory, List<String> ids) {
+    private void passOverOutdated(NodeApi api, ExportedMemory memory, List<String> ids) {
         ObjectNode body = NodeApi.JSON.createObjectNode();
         ids.forEach(body.putArray("claims")::add);
         for (Map.Entry<String, JsonNode> known : api.post("/darm/memory/standings", body, PATIENCE)
                 .path("claims")
                 .properties())
-            memory.passOver(
-                    known.getKey(),
-                    known.getValue().path("standing").asText(),
-                    Stream.of(NodeApi.JSON.convertValue(known.getValue().path("sources"), String[].class)));
+            if (!bringsBack(known.getValue()))
+                memory.passOver(
+                        known.getKey(),
+                        known.getValue().path("standing").asText(),
+                        Stream.of(NodeApi.JSON.convertValue(known.getValue().path("sources"), String[].class)));
+    }
+
+    private boolean bringsBack(JsonNode known) {
+        return alsoWithdrawn && known.path("standing").asText().equals("WITHDRAWN");
     }
 
     /** All of the file before anything is fed; throws a {@link Failure} that names the first line which is no entry. */
@@ -210,8 +226,9 @@ final class MemoryImportCommand implements Callable<Integer> {
     /** Returns whether it was told now. */
     private boolean tell(NodeApi api, ExportedMemory.Word word) throws InterruptedException {
         JsonNode known = known(api, word.id());
-        ExportedMemory.State state =
-                word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
+        ExportedMemory.State state = bringsBack(known)
+                ? ExportedMemory.State.NEW
+                : word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
         if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;
         else if (state != ExportedMemory.State.NEW) held++;
         return state == ExportedMemory.State.NEW && tell(api, word.body(), word.id() + " of " + word.agent());

@@ -62,6 +62,16 @@ class MemoryCommandsIT {
         assertThat(ok(cluster.tell("graph", "audit", "Seeschwalbe belongs to Gesa Voss."))
                         .out())
                 .containsSubsequence("Follows from", "Gesa Voss owns", "the other way round");
+        cluster.learn(0, "log/2024-03-10.md", "# Log\n\nGrafana runs on Basalt.\n");
+        cluster.learn(0, "log/2024-09-15.md", "# Log\n\nGrafana runs on Quartz.\n");
+        cluster.learn(0, "plan.md", "---\nstatus: superseded\n---\n# Plan\n\nGitea runs on Flint.\n");
+        awaitHeld("on Basalt", "on Quartz", "on Flint");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ok(cluster.tell("graph", "audit", "Grafana runs on Basalt."))
+                                .out())
+                        .containsSubsequence(
+                                "Follows from what no longer holds", "Log", "outdated by Grafana runs on Quartz."));
+        assertThat(ok(cluster.tell("graph", "around", "Flint")).out()).contains("its document calls itself superseded");
         assertThat(ok(cluster.tell("graph", "around", "Gesa")).out()).contains("No claim joins “Gesa”");
         assertThat(cluster.call(0, "GET", "/darm/graph/path?from=a&to=%3F", "", Map.of())
                         .statusCode())
@@ -186,7 +196,11 @@ class MemoryCommandsIT {
         ok(cluster.tell("ingest", "--wait", note.toString()));
 
         assertThat(ok(cluster.tell("memory", "import", old.toString())).out())
-                .contains("0 documents", "left out 1 claim");
+                .contains("0 documents", "Left out 1 claim that held in the file", "--also-withdrawn");
+        assertThat(ok(cluster.tell("memory", "import", "--also-withdrawn", old.toString()))
+                        .out())
+                .contains("Fed 1 document")
+                .doesNotContain("Left out");
     }
 
     @Test

@@ -1,12 +1,14 @@
 package dev.darm.cli.learning;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.codec.Octets;
 import dev.darm.learning.file.AdapterFile;
 import dev.darm.learning.file.BaseModel;
 import dev.darm.learning.file.PeftFolder;
 import dev.darm.model.Grade;
+import dev.darm.node.ExitCode;
 import dev.darm.settings.Checked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +48,16 @@ final class AdapterImportCommand extends AdapterCommands.Bringing {
     @Override
     protected JsonNode ask(NodeApi api) {
         Path named = base;
+        if (named != null && Files.isDirectory(named))
+            throw new Failure(
+                    ExitCode.BAD_INPUT,
+                    "--base " + named
+                            + " is a folder; expected the GGUF file of the model, or no --base for the built-in one");
+        if (Files.isDirectory(adapter) && !Files.exists(adapter.resolve(PeftFolder.WEIGHTS)))
+            throw new Failure(
+                    ExitCode.BAD_INPUT,
+                    adapter + " has no " + PeftFolder.WEIGHTS
+                            + "; expected a GGUF adapter, or the folder that peft has saved (in an export: peft/)");
         BaseOnDisk onDisk =
                 named == null ? BaseOnDisk.builtIn() : FileTransfer.reading(named, () -> BaseOnDisk.of(named));
         byte[] file = FileTransfer.reading(adapter, () -> {

@@ -187,9 +187,14 @@ public final class ExportedMemory {
         return words.reversed();
     }
 
-    /** The number of entries that no longer held. */
+    /** The number of entries that no longer held when they were exported. */
     public int passedOver() {
-        return passedOver + outdated.size();
+        return passedOver;
+    }
+
+    /** The number of claims that are left out because the importing fleet has given them up since. */
+    public int givenUp() {
+        return outdated.size();
     }
 
     /** The number of claims that are left out because the importing fleet holds them from the same document. */

@@ -83,7 +83,8 @@ public final class MemoryImport {
                 .run(system)
                 .thenCompose(fed ->
                         Source.from(memory.words()).mapAsync(1, this::tell).run(system))
-                .thenApply(done -> new ImportedView(documents.size(), told, memory.passedOver() + withdrawn, refused));
+                .thenApply(done -> new ImportedView(
+                        documents.size(), told, memory.passedOver() + memory.givenUp() + withdrawn, refused));
     }
 
     /** Volumes that an earlier import of a longer document left are emptied. */

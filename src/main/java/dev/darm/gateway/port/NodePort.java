@@ -432,7 +432,7 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public TraversalPort traversal() {
-        return new TraversalViews(rooms.knowledge(), provenance, gate, system, settings.askTimeout());
+        return new TraversalViews(this, rooms.knowledge(), provenance, gate, system, settings.askTimeout());
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Claim;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a node that follows long-term memory from thing to thing. The records are the JSON that users see, as in {@link GatewayPort}. */
 public interface TraversalPort {
@@ -19,8 +20,22 @@ public interface TraversalPort {
 
     CompletionStage<LawsView> laws();
 
-    /** @param said where it leads, or by which laws it counts; may be empty */
-    record TrailView(String said, List<SideView> claims) {}
+    /**
+     * @param said where it leads, or by which laws it counts; may be empty
+     * @param past those of its claims that memory holds, but would not answer with
+     */
+    record TrailView(String said, List<SideView> claims, List<PastView> past) {}
+
+    /**
+     * A claim that no longer tells how things are; one of the reasons is given.
+     *
+     * @param outdatedBy the claim that has taken its place
+     * @param status by which its only document says that it does not hold, such as "superseded"
+     */
+    record PastView(
+            String id,
+            GatewayPort.@Nullable NearView outdatedBy,
+            @Nullable String status) {}
 
     /** @param unknown the names that no claim joins to anything */
     record TrailsView(List<TrailView> paths, List<String> unknown) {}

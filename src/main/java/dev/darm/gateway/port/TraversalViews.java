@@ -4,21 +4,36 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
+import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Claim;
+import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.DocumentStatus;
 import dev.darm.memory.knowledge.Audit;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.Trail;
 import dev.darm.memory.knowledge.Traversal;
+import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The knowledge graph of a node as users see it. */
 final class TraversalViews implements TraversalPort {
 
+    /** Of the claims of a reply so many are searched for, to see whether another has taken their place. Chosen: a search takes 10 ms. */
+    private static final int MOST_SEARCHED = 100;
+
+    private static final int COMPARED = 10;
+    private static final int AT_ONCE = 2;
+
+    private final GatewayPort port;
     private final ActorRef<KnowledgeKeeper.Command> keeper;
     private final ProvenanceViews provenance;
     private final StartGate gate;
@@ -26,11 +41,13 @@ final class TraversalViews implements TraversalPort {
     private final Duration timeout;
 
     TraversalViews(
+            GatewayPort port,
             ActorRef<KnowledgeKeeper.Command> keeper,
             ProvenanceViews provenance,
             StartGate gate,
             ActorSystem<?> system,
             Duration timeout) {
+        this.port = port;
         this.keeper = keeper;
         this.provenance = provenance;
         this.gate = gate;
@@ -81,13 +98,42 @@ final class TraversalViews implements TraversalPort {
                 .flatMap(trail -> trail.claims().stream())
                 .distinct()
                 .toList();
-        return provenance.entries(ids).thenApply(entries -> trails.stream()
-                .filter(trail -> entries.keySet().containsAll(trail.claims()))
-                .map(trail -> new TrailView(
-                        trail.said(),
-                        trail.claims().stream()
-                                .<SideView>map(id -> provenance.side(Objects.requireNonNull(entries.get(id))))
-                                .toList()))
-                .toList());
+        return provenance.entries(ids).thenCompose(entries -> past(ids.stream()
+                        .map(entries::get)
+                        .filter(Objects::nonNull)
+                        .toList())
+                .thenApply(past -> trails.stream()
+                        .filter(trail -> entries.keySet().containsAll(trail.claims()))
+                        .map(trail -> new TrailView(
+                                trail.said(),
+                                trail.claims().stream()
+                                        .<SideView>map(id -> provenance.side(Objects.requireNonNull(entries.get(id))))
+                                        .toList(),
+                                past.stream()
+                                        .filter(one -> trail.claims().contains(Hash.ofHex(one.id())))
+                                        .toList()))
+                        .toList()));
+    }
+
+    private CompletionStage<List<PastView>> past(List<LongTermEntry> entries) {
+        return Source.from(entries)
+                .take(MOST_SEARCHED)
+                .mapAsync(AT_ONCE, this::past)
+                .mapConcat(one -> one.stream().toList())
+                .runWith(Sink.seq(), system);
+    }
+
+    /** As {@code ask} and {@code recall} see it. */
+    private CompletionStage<Optional<PastView>> past(LongTermEntry entry) {
+        String id = entry.claim().id().hex();
+        Optional<String> status = DocumentStatus.in(entry.heading())
+                .filter(any -> SourceRef.uris(entry.sources()).size() == 1);
+        if (status.isPresent())
+            return CompletableFuture.completedStage(Optional.of(new PastView(id, null, status.get())));
+        return port.recall(entry.claim().text(), COMPARED, true, MemoryFilter.NONE)
+                .thenApply(finds -> finds.found().stream()
+                        .filter(find -> find.id().equals(id) && find.outdatedBy() != null)
+                        .findFirst()
+                        .map(find -> new PastView(id, find.outdatedBy(), null)));
     }
 }
