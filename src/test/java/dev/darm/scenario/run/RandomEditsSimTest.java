@@ -67,9 +67,9 @@ class RandomEditsSimTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void memorySaysWhatTheNotesSay(int seed) {
-        Random random = new Random(seed);
-        List<Note> notes = IntStream.range(0, NOTES).mapToObj(Note::new).toList();
         FourNodes.run(fleet -> {
+            Random random = new Random(seed);
+            List<Note> notes = IntStream.range(0, NOTES).mapToObj(Note::new).toList();
             for (int edit = 0; edit < EDITS; edit++) {
                 notes.get(random.nextInt(NOTES)).edit(fleet, random);
                 fleet.engine()
