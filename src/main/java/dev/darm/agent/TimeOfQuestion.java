@@ -106,6 +106,12 @@ record TimeOfQuestion(String question, Found.Context found) {
         String last = then.time().last().toString();
         Predicate<Candidate> later =
                 one -> one.time().compareTo(last) > 0 && !one.time().startsWith(last);
+        // and so may one that names a month, also in other words: "moved to Bremen in April"
+        if (found.candidates().stream()
+                .limit(LOOKED_AT)
+                .filter(later)
+                .anyMatch(one -> ValidTime.namesMonth(one.claim().text())
+                        && !named(terms, one).isEmpty())) return this;
         List<Candidate> before = fitting.stream()
                 .filter(one -> !one.time().isEmpty())
                 .filter(later.negate())

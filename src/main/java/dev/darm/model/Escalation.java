@@ -22,8 +22,11 @@ final class Escalation {
     /** Those who answer, and whoever learns from that. */
     interface Models {
 
-        /** @param time that it may take */
-        CompletionStage<Completion> call(Option option, Duration time, int retries);
+        /**
+         * @param time that it may take
+         * @param last whether no other model could answer, so that a busy server is waited for
+         */
+        CompletionStage<Completion> call(Option option, Duration time, int retries, boolean last);
 
         /** See {@link RouterCore#isWorthAnArbiter}. */
         boolean isWorthAnArbiter(SecondOpinion way, Completion said);
@@ -102,12 +105,12 @@ final class Escalation {
 
     /** The completion of one model, which leaves time for {@code later}; empty where it fails. */
     private CompletionStage<Optional<Completion>> alone(Option option, List<Option> later) {
-        return call(option, later, 0).handle((said, failure) -> Optional.ofNullable(said));
+        return call(option, later, 0, false).handle((said, failure) -> Optional.ofNullable(said));
     }
 
     /** A call that the purse has refused was none. */
-    private CompletionStage<Completion> call(Option option, List<Option> later, int retries) {
-        return models.call(option, timeFor(option, later), retries).whenComplete((said, failure) -> {
+    private CompletionStage<Completion> call(Option option, List<Option> later, int retries, boolean last) {
+        return models.call(option, timeFor(option, later), retries, last).whenComplete((said, failure) -> {
             if (failure == null || ModelFailed.in(failure).kind() != ModelFailed.Kind.BUDGET) asked.add(option);
         });
     }
@@ -116,7 +119,7 @@ final class Escalation {
     private CompletionStage<Completion> climb(List<Option> options, List<Completion> refused, int retries) {
         Option option = options.getFirst();
         List<Option> rest = options.subList(1, options.size());
-        return call(option, rest, rest.isEmpty() ? retries : 0)
+        return call(option, rest, rest.isEmpty() ? retries : 0, rest.isEmpty())
                 .handle((said, failure) -> {
                     if (said != null
                             && request.good().test(said)

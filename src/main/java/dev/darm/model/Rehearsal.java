@@ -154,7 +154,7 @@ public final class Rehearsal {
         }
 
         @Override
-        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries) {
+        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries, boolean last) {
             return CompletableFuture.completedStage(of(option.model().name()).said());
         }
 

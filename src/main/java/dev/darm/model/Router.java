@@ -170,7 +170,7 @@ public final class Router implements TextModel {
     /** One call of that very model, with at most {@code tokens} in its reply; the router learns only its speed by it. */
     public CompletionStage<Completion> ask(ModelEntry model, Prompt prompt, int tokens, Purse purse) {
         var request = new ModelRequest(prompt, "", ModelRequest.USUAL, Grade.TINY, tokens, purse, any -> true, true);
-        return call(model, request, 0, settings.calls().timeout(), 0);
+        return call(model, request, 0, settings.calls().timeout(), 0, true);
     }
 
     private Budget forOneQuestion() {
@@ -370,8 +370,9 @@ public final class Router implements TextModel {
         }
 
         @Override
-        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries) {
-            return Router.this.call(option.model(), request, option.measured() ? option.seconds() : 0, time, retries);
+        public CompletionStage<Completion> call(RouterCore.Option option, Duration time, int retries, boolean last) {
+            return Router.this.call(
+                    option.model(), request, option.measured() ? option.seconds() : 0, time, retries, last);
         }
 
         @Override
@@ -394,9 +395,12 @@ public final class Router implements TextModel {
         }
     }
 
-    /** @param time that it may take, if the purse has as much */
+    /**
+     * @param time that it may take, if the purse has as much
+     * @param patient whether to wait for a server that is busy
+     */
     private CompletionStage<Completion> call(
-            ModelEntry model, ModelRequest request, double seconds, Duration time, int retries) {
+            ModelEntry model, ModelRequest request, double seconds, Duration time, int retries, boolean patient) {
         return request.purse()
                 .setAside(model, request.prompt(), request.maxTokens(), seconds, time)
                 .thenCompose(share -> {
@@ -418,7 +422,7 @@ public final class Router implements TextModel {
                                     one,
                                     model.context(),
                                     model.sure() > 0)
-                            .generate(request.prompt())
+                            .generate(request.prompt(), patient)
                             .handle((said, failure) -> {
                                 world.meters().add(Meter.MODEL_CALLS, -1);
                                 Duration took = Duration.ofNanos(Math.min(

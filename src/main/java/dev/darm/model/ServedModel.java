@@ -9,6 +9,7 @@ import dev.darm.world.HttpCaller;
 import dev.darm.world.Stages;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -18,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A model behind a server that speaks like Ollama or like OpenAI; see {@link Dialect}.
  *
- * <p>A failure that may pass (no connection, status 429 or 5xx, an unreadable body) is tried again, as often as
+ * <p>A failure that may pass (no connection, status 5xx, an unreadable body) is tried again, as often as
  * {@link ModelSettings#retries} says and only while time is left: all attempts together take at most {@link
- * ModelSettings#timeout}. A status 4xx means that the request is wrong and is not repeated. A server that is busy (429, 503) is given the
- * seconds of its {@code Retry-After}, or else one.
+ * ModelSettings#timeout}. A server that is busy (429, 503) is given the seconds of its {@code Retry-After}, or else one, up to
+ * {@value #MOST_PAUSES} times beside that. Any other status 4xx means that the request is wrong.
  */
 public final class ServedModel implements TextModel {
 
@@ -32,6 +33,9 @@ public final class ServedModel implements TextModel {
 
     /** As llama.cpp, Ollama and OpenAI say that a prompt does not fit. */
     private static final Pattern TOO_LONG = Pattern.compile("(?i)context[ _](?:length|size|window)");
+
+    /** Chosen. */
+    private static final int MOST_PAUSES = 3;
 
     private static final Duration USUAL_PAUSE = Duration.ofSeconds(1);
 
@@ -70,40 +74,48 @@ public final class ServedModel implements TextModel {
 
     @Override
     public CompletionStage<Completion> generate(Prompt prompt) {
-        long deadline = nanoTime.getAsLong() + settings.timeout().toNanos();
-        return attempt(dialect.request(prompt, settings, context, withOdds), deadline, settings.retries());
+        return generate(prompt, true);
     }
 
-    private CompletionStage<Completion> attempt(String json, long deadline, int retriesLeft) {
+    /** @param patient whether to wait for a server that is busy; otherwise the call fails at once */
+    CompletionStage<Completion> generate(Prompt prompt, boolean patient) {
+        long deadline = nanoTime.getAsLong() + settings.timeout().toNanos();
+        return attempt(
+                dialect.request(prompt, settings, context, withOdds),
+                deadline,
+                settings.retries(),
+                patient ? MOST_PAUSES : 0);
+    }
+
+    private CompletionStage<Completion> attempt(String json, long deadline, int retriesLeft, int pausesLeft) {
         long left = deadline - nanoTime.getAsLong();
         return http.postJson(address, json, settings.key(), Duration.ofNanos(Math.max(1, left)))
-                .handle((response, failure) -> outcome(response, failure, json, deadline, retriesLeft))
+                .handle((response, failure) -> {
+                    try {
+                        if (response == null) throw unanswered(failure, deadline);
+                        return CompletableFuture.completedStage(read(response));
+                    } catch (ModelFailed failed) {
+                        Optional<Duration> pause = pause(response);
+                        boolean again =
+                                pause.isPresent() ? pausesLeft > 0 : retriesLeft > 0 && mayPass(failed, response);
+                        if (!again
+                                || nanoTime.getAsLong()
+                                                + pause.orElse(Duration.ZERO).toNanos()
+                                        >= deadline) return CompletableFuture.<Completion>failedStage(failed);
+                        return pause.isEmpty()
+                                ? attempt(json, deadline, retriesLeft - 1, pausesLeft)
+                                : http.pause(pause.get())
+                                        .thenCompose(over -> attempt(json, deadline, retriesLeft, pausesLeft - 1));
+                    }
+                })
                 .thenCompose(stage -> stage);
     }
 
-    private CompletionStage<Completion> outcome(
-            HttpCaller.@Nullable Response response,
-            @Nullable Throwable failure,
-            String json,
-            long deadline,
-            int retriesLeft) {
-        try {
-            if (response == null) throw unanswered(failure, deadline);
-            return CompletableFuture.completedStage(read(response));
-        } catch (ModelFailed failed) {
-            Duration pause = pause(response);
-            if (retriesLeft == 0 || !mayPass(failed, response) || nanoTime.getAsLong() + pause.toNanos() >= deadline)
-                return CompletableFuture.failedStage(failed);
-            return pause.isZero()
-                    ? attempt(json, deadline, retriesLeft - 1)
-                    : http.pause(pause).thenCompose(over -> attempt(json, deadline, retriesLeft - 1));
-        }
-    }
-
-    private static Duration pause(HttpCaller.@Nullable Response response) {
-        if (response == null || response.status() != 429 && response.status() != 503) return Duration.ZERO;
+    /** Empty where the server has not said that it is busy. */
+    private static Optional<Duration> pause(HttpCaller.@Nullable Response response) {
+        if (response == null || response.status() != 429 && response.status() != 503) return Optional.empty();
         String seconds = response.headers().getOrDefault("retry-after", "").strip();
-        return seconds.matches("\\d{1,6}") ? Duration.ofSeconds(Long.parseLong(seconds)) : USUAL_PAUSE;
+        return Optional.of(seconds.matches("\\d{1,6}") ? Duration.ofSeconds(Long.parseLong(seconds)) : USUAL_PAUSE);
     }
 
     private ModelFailed unanswered(@Nullable Throwable failure, long deadline) {
@@ -177,7 +189,7 @@ public final class ServedModel implements TextModel {
     private static boolean mayPass(ModelFailed failed, HttpCaller.@Nullable Response response) {
         return switch (failed.kind()) {
             case UNREACHABLE, UNREADABLE -> true;
-            case REFUSED -> response != null && (response.status() == 429 || response.status() >= 500);
+            case REFUSED -> response != null && response.status() >= 500;
             case TOO_SLOW, EMPTY, NO_MODEL, TOO_LONG, BUDGET -> false;
         };
     }

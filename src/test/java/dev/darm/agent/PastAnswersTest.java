@@ -164,6 +164,10 @@ class PastAnswersTest {
                         .text())
                 .doesNotContain("100 Ah");
         assertThat(agent.ask("Where did Grafana run in June 2025?").text()).contains("Basalt");
+        agent.learn("2025-07-03.md", "The solar battery had a capacity of 150 Ah in June.");
+        assertThat(agent.ask("What was the capacity of the solar battery in June 2025?")
+                        .text())
+                .doesNotContain("100 Ah");
         assertThat(agent.ask("What was bought in June 2025?").text()).isEmpty();
     }
 }

@@ -650,4 +650,13 @@ class RouterTest {
         assertThat(router.known().getFirst().trouble()).contains("tokens on thinking");
         assertThat(router.known().getLast().trouble()).isEmpty();
     }
+
+    @Test
+    void aBusyServerIsPassedOverForAnotherAndTheLastIsWaitedFor() {
+        world.serve("small", call -> ScriptedServers.BUSY);
+        world.serve("large", call -> world.calls.size() < 4 ? ScriptedServers.BUSY : "good");
+
+        assertThat(ask(router, "Name one.").text()).isEqualTo("good");
+        assertThat(world.hosts()).containsExactly("small", "large", "large", "large");
+    }
 }

@@ -36,6 +36,9 @@ public final class ScriptedServers implements World, RecordBook {
     /** The reply of a server for which the prompt is too long. */
     public static final String TOO_LONG = "too long";
 
+    /** The reply of a server that asks for patience. */
+    public static final String BUSY = "busy";
+
     /** One call; {@code prompt} is the system's text and the user's. */
     public record Call(String host, String prompt, int seed) {}
 
@@ -92,6 +95,7 @@ public final class ScriptedServers implements World, RecordBook {
             if (whole.equals(TOO_LONG))
                 return CompletableFuture.completedStage(
                         new HttpCaller.Response(400, "{\"error\": {\"type\": \"exceed_context_size_error\"}}"));
+            if (whole.equals(BUSY)) return CompletableFuture.completedStage(new HttpCaller.Response(429, "busy"));
             if (whole.equals(HANGS)) return new CompletableFuture<>();
             nanos.addAndGet(Math.min(takes.toNanos(), timeout.toNanos()));
             if (takes.compareTo(timeout) > 0)

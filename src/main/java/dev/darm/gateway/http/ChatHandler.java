@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -37,10 +38,12 @@ final class ChatHandler {
 
     static final String BODY_OF_RESPONSE = "{\"model\": \"memory\", \"input\": \"…\"}, or a list of messages as input";
 
-    /** Files and selections, as editors put them into a message. */
-    private static final Pattern ATTACHED = Pattern.compile("(?ms)^ {0,3}(`{3,}+)[^`\\n]*+\\n.*?^ {0,3}\\1");
+    /** Files and selections, as editors put them into a message: the name of the file stands behind the fence. */
+    private static final Pattern ATTACHED =
+            Pattern.compile("(?ms)^ {0,3}(`{3,}+)(?=[^`\\n]{0,300}\\w\\.[a-z])[^`\\n]*+\\n.*?^ {0,3}\\1");
 
-    private static final Pattern POINTING = Pattern.compile("(?i)\\b(?:this|these|following|above|below|it)\\b");
+    private static final Pattern POINTING =
+            Pattern.compile("(?i)\\b(?:this|that|these|those|following|above|below|here|its?|their)\\b");
 
     /** The ends of a run at which no model has answered, and another try may do better. */
     private static final Set<String> UNAVAILABLE = Set.of("NO_MODEL", "NO_ROOM");
@@ -162,10 +165,10 @@ final class ChatHandler {
                 });
     }
 
-    /** Memory is asked the words around blocks of code, unless these point at them: it would look for each name in the code. */
+    /** Memory is asked the words around attached files, unless these point at them: it would look for each name in the code. */
     static String withoutAttached(String message) {
         String rest = ATTACHED.matcher(message).replaceAll("").strip();
-        return rest.endsWith("?") && !POINTING.matcher(rest).find() ? rest : message;
+        return !rest.isEmpty() && !POINTING.matcher(rest).find() ? rest : message;
     }
 
     /** Leaves out what was told for other users than that of the token. */
@@ -202,6 +205,12 @@ final class ChatHandler {
     /** Signs of life, and then the answer. A client that leaves before ends the run, which nobody else could read. */
     private Source<ByteString, ?> untilDone(JsonNode begun, ChatReply form, Optional<String> token) {
         String id = begun.path("id").asText();
+        Runnable cancel = () -> node.call("/darm/teams/cancel", Optional.of(object().put("job", id)), token);
+        // the reply to a client that has left already is never read
+        AtomicBoolean read = new AtomicBoolean();
+        again(id, WAIT, token).thenRun(() -> {
+            if (!read.get()) cancel.run();
+        });
         return Source.unfoldAsync(Optional.of(begun), (Optional<JsonNode> job) -> {
                     if (job.isEmpty())
                         return CompletableFuture.completedStage(Optional.<Pair<Optional<JsonNode>, ByteString>>empty());
@@ -216,8 +225,10 @@ final class ChatHandler {
                     return again(id, WAIT, token)
                             .thenApply(next -> Optional.of(Pair.create(Optional.of(next), form.signOfLife())));
                 })
-                .watchTermination((any, ended) -> ended.whenComplete((done, failure) ->
-                        node.call("/darm/teams/cancel", Optional.of(object().put("job", id)), token)));
+                .watchTermination((any, ended) -> {
+                    read.set(true);
+                    return ended.whenComplete((done, failure) -> cancel.run());
+                });
     }
 
     private CompletionStage<JsonNode> again(String id, int seconds, Optional<String> token) {

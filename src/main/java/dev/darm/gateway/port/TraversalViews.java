@@ -130,7 +130,9 @@ final class TraversalViews implements TraversalPort {
                 .filter(any -> SourceRef.uris(entry.sources()).size() == 1);
         if (status.isPresent())
             return CompletableFuture.completedStage(Optional.of(new PastView(id, null, status.get())));
-        return port.recall(entry.claim().text(), COMPARED, true, MemoryFilter.NONE)
+        // asked for "Windows 11", recall would take a claim without that number for one on another thing
+        return port.recall(
+                        entry.claim().text().replaceFirst(" \\d[\\d.]{0,20}$", ""), COMPARED, true, MemoryFilter.NONE)
                 .thenApply(finds -> finds.found().stream()
                         .filter(find -> find.id().equals(id) && find.outdatedBy() != null)
                         .findFirst()

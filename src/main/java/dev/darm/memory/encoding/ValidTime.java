@@ -41,6 +41,8 @@ public record ValidTime(LocalDate first, LocalDate last) {
     private static final Pattern UNTIL = phrase("(?:until|till|bis|jusqu['\u2019](?:en|au)|hasta) " + TIME);
     private static final Pattern DURING = phrase("(?:in|on|during|im(?: jahre?)?|am|en) " + TIME);
 
+    private static final Pattern A_MONTH = phrase(MONTH);
+
     /** Behind a number that is no year. */
     private static final Pattern UNIT = Pattern.compile(
             "(?i) ?(?:[%\u00B0\u20AC$\u00A3]|(?:euros?|dollars?|pounds?|franken|met(?:re|er|ro)s?|m\u00E8tres|miles|feet|k?m|mm|k?g"
@@ -115,6 +117,11 @@ public record ValidTime(LocalDate first, LocalDate last) {
     /** Whether {@code text} has a number that may be a year. */
     public static boolean namesYear(String text) {
         return FOUR_DIGITS.matcher(text).find();
+    }
+
+    /** Whether {@code text} has a word that may be a month. */
+    public static boolean namesMonth(String text) {
+        return A_MONTH.matcher(text).find();
     }
 
     /** The days of which the sentence speaks for sure: "until June" does not say since when, and is taken for the year before. */

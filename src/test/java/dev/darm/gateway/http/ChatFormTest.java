@@ -34,7 +34,11 @@ class ChatFormTest {
 
         assertThat(ChatHandler.withoutAttached(file + "Where does the press stand?"))
                 .isEqualTo("Where does the press stand?");
-        for (String whole : List.of(file + "What does this mean?", file, "What is ```ls```?", "Why?\n```\nnot closed"))
+        for (String whole : List.of(
+                file + "What does this mean?",
+                file,
+                "```yaml\nservice: Jellyfin\n```\nWhat is the upload limit?",
+                "Why?\n```\nnot closed"))
             assertThat(ChatHandler.withoutAttached(whole)).isEqualTo(whole);
     }
 }
