@@ -70,8 +70,14 @@ record Profiles(Path home) {
         List<String> known = Hardware.names(home.resolve("hardware").resolve(folder));
         return ScenarioError.at(
                 origin,
-                "no %s profile '%s' in hardware/%s%s; there are: %s"
-                        .formatted(what, name, folder, Nearest.hint(name, known), String.join(", ", known)));
+                "no %s profile '%s' in hardware/%s%s; there are: %s. One of your own goes beside these, into %s"
+                        .formatted(
+                                what,
+                                name,
+                                folder,
+                                Nearest.hint(name, known),
+                                String.join(", ", known),
+                                home.resolve("hardware").resolve(folder).toAbsolutePath()));
     }
 
     private DeviceProfile read(String name, Config config) {

@@ -91,6 +91,15 @@ final class ScenarioReader {
             throw section.bad("over-budget", "off, because no machine is a validator");
         List<LinkPlan> links = fleet.links(section, targets);
         List<SitePlan> sites = new SiteReader(profiles, targets, fleet.devices()).read(section);
+        for (NodePlan node : nodes)
+            if ((node.power() == NodePlan.Power.BATTERY || node.power() == NodePlan.Power.SOLAR)
+                    && sites.stream()
+                            .noneMatch(site ->
+                                    site.offGrid().isPresent() && site.nodes().contains(node.name())))
+                throw ScenarioError.at(
+                        section.required("nodes").origin(),
+                        "%s has power = %s and would run on the grid; expected it in one of 'sites' with a battery (docs/scenarios.md, \"Sites\")"
+                                .formatted(node.name(), node.power().word()));
         WorkloadReader workloads = new WorkloadReader(places, targets, duration, clip);
         Workload workload = section.section("workload").map(workloads::read).orElseGet(workloads::none);
         Optional<SwarmPlan> swarm =

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The commented scenario that {@code ./darm sim new} writes: every section, each key with its default and range. */
+/** The commented scenario that {@code ./darm sim new} writes: every section but that of a swarm, each key with its default and range. */
 public final class Template {
 
     private static final String RESOURCE = "/scenario-template.conf";

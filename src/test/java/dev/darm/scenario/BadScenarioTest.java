@@ -69,6 +69,12 @@ class BadScenarioTest {
                 arguments(
                         "workload.ingest { per-hour = 1, from = 2 h }", 3, "'from': expected a duration from 0s to 1h"),
                 arguments("workload.documents = [{ folder = nowhere }]", 3, "'folder': expected a folder"),
+                arguments("workload.documents = [{ name = a.md, text = x }]", 3, "would never be fed in"),
+                arguments("workload.questions = [{ ask = q }]", 3, "would never be asked"),
+                arguments(
+                        "nodes = [{ count = 4, device = pi-5, power = solar }]",
+                        3,
+                        "n1 has power = solar and would run on the grid"),
                 arguments("workload.documents = [{ file = no.md }]", 3, "'file': expected a file"),
                 arguments(
                         "workload {\n documents = [{ name = a.md, text = x }]\n questions = [{ ask = q, document = b.md }]\n}",

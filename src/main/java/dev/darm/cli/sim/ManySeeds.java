@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.cli.deployment.Interruption;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.NodeApi;
-import dev.darm.cli.deployment.Progress;
 import dev.darm.gateway.port.Plural;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.Scenario;
@@ -76,9 +75,9 @@ final class ManySeeds {
     private void here(Runs runs) throws IOException {
         Duration end = until == null ? scenario.duration() : until.duration();
         for (long seed : seeds.seeds()) {
-            try (RunProgress progress = RunProgress.of("seed " + seed, end, err)) {
-                RunOptions options = RunOptions.quiet().interruptedBy(interruption);
-                if (Progress.terminal()) options = options.telling(progress);
+            try (RunProgress progress = RunProgress.ofOneOfMany("seed " + seed, end, err)) {
+                RunOptions options =
+                        RunOptions.quiet().interruptedBy(interruption).telling(progress);
                 if (until != null) options = options.until(until.duration());
                 RunResult result = runs.run(scenario, scenario.plan(seed), options);
                 progress.close();

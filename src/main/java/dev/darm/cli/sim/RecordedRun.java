@@ -1,8 +1,11 @@
 package dev.darm.cli.sim;
 
 import dev.darm.cli.deployment.Deployment;
+import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Moment;
+import dev.darm.node.ExitCode;
 import dev.darm.scenario.Scenario;
+import dev.darm.scenario.ScenarioError;
 import dev.darm.scenario.run.Simulation;
 import dev.darm.sim.trace.Build;
 import dev.darm.sim.trace.TraceEnding;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +37,22 @@ record RecordedRun(TraceHeader header, Scenario scenario, TraceEnding ending, lo
         try (TraceReader trace = TraceReader.open(file, Build.here())) {
             long last = 0;
             for (TraceEvent event = trace.next(); event != null; event = trace.next()) last = event.now();
-            return new RecordedRun(trace.header(), scenario(trace.header()), trace.ending(), last);
+            return new RecordedRun(trace.header(), scenario(file, trace.header()), trace.ending(), last);
         }
     }
 
-    private static Scenario scenario(TraceHeader header) throws IOException {
+    private static Scenario scenario(Path trace, TraceHeader header) throws IOException {
         Path copy = Files.createTempFile("darm-trace-", ".conf");
         try {
             Files.writeString(copy, header.scenarioText());
             return Scenario.read(copy, Deployment.home(), Simulation.invariants());
+        } catch (ScenarioError e) {
+            throw new Failure(
+                    ExitCode.NO_INPUT,
+                    trace + " needs the files that its run read where they were then. Its scenario, line "
+                            + String.valueOf(e.getMessage())
+                                    .replaceFirst("^" + Pattern.quote(copy + ":"), "")
+                                    .replaceFirst(" \\(looked in .*?\\), found", ", found"));
         } finally {
             Files.delete(copy);
         }

@@ -40,6 +40,13 @@ final class RunProgress implements RunOptions.Progress, AutoCloseable {
         return new RunProgress(task, total, false, err);
     }
 
+    /** Of one of many runs: where there is no bar, a line only where it takes long. */
+    static RunProgress ofOneOfMany(String task, Duration total, PrintWriter err) {
+        RunProgress progress = of(task, total, err);
+        progress.tenths = Long.MAX_VALUE;
+        return progress;
+    }
+
     static RunProgress bar(String task, Duration total, PrintWriter err) {
         return new RunProgress(task, total, true, err);
     }
@@ -62,7 +69,7 @@ final class RunProgress implements RunOptions.Progress, AutoCloseable {
         long now = (long) (10 * share(virtualNanos));
         if (now <= tenths && wallSeconds - told < LINE_EVERY_SECONDS) return;
         told = wallSeconds;
-        tenths = now;
+        tenths = Math.max(tenths, now);
         err.println(task + ": " + figures(virtualNanos, wallSeconds, events));
         err.flush();
     }

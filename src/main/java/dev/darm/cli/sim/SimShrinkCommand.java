@@ -102,12 +102,17 @@ final class SimShrinkCommand implements Callable<Integer> {
         }
     }
 
-    private static Optional<Violation> run(Runs runs, Scenario scenario, Plan plan, Interruption interruption) {
-        Optional<Violation> violation = runs.run(
-                        scenario, plan, RunOptions.quiet().interruptedBy(interruption))
-                .violation();
-        if (interruption.getAsBoolean()) throw new Stopped();
-        return violation;
+    private Optional<Violation> run(Runs runs, Scenario scenario, Plan plan, Interruption interruption) {
+        try (RunProgress progress = RunProgress.ofOneOfMany(
+                "this run", plan.duration(), spec.commandLine().getErr())) {
+            Optional<Violation> violation = runs.run(
+                            scenario,
+                            plan,
+                            RunOptions.quiet().interruptedBy(interruption).telling(progress))
+                    .violation();
+            if (interruption.getAsBoolean()) throw new Stopped();
+            return violation;
+        }
     }
 
     private void tell(int runs, int limit, Plan best) {

@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +86,29 @@ final class SimTraceCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (!Files.isRegularFile(file)) throw new Failure(ExitCode.NO_INPUT, "no trace " + file.toAbsolutePath());
         PrintWriter out = spec.commandLine().getOut();
+        SortedSet<String> machines = new TreeSet<>();
         try (TraceReader trace = TraceReader.open(file)) {
-            TraceText.print(trace, filter(), out);
+            TraceFilter filter = filter();
+            TraceText.print(
+                    trace,
+                    event -> {
+                        machines.add(event.node());
+                        return filter.test(event);
+                    },
+                    out);
         } finally {
             out.flush();
         }
+        for (String node : nodes)
+            if (!machines.contains(node))
+                throw new Failure(
+                        ExitCode.USAGE,
+                        "no event of " + file + " is of a machine '" + node + "'; expected one of "
+                                + String.join(
+                                        ", ",
+                                        machines.stream()
+                                                .filter(name -> !name.isEmpty())
+                                                .toList()));
         return ExitCode.OK.code();
     }
 

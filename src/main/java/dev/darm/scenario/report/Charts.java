@@ -125,12 +125,22 @@ final class Charts {
             Series charge = site.charge();
             if (charge != null) charges.add(new Series(site.name(), charge.points()));
         }
-        lines("Charge of the batteries", charges, "percent");
+        double lowest = charges.stream()
+                .flatMap(series -> series.points().stream())
+                .mapToDouble(Point::value)
+                .min()
+                .orElse(0);
+        lines("Charge of the batteries", charges, "percent", " The lowest is " + Figures.value(lowest) + ".");
         for (RunSummary.SiteEnergy site : run.sites())
             if (site.charge() != null) lines("Sun and load at " + site.name(), site.power(), "watts");
     }
 
     private void lines(String title, List<Series> all, String of) {
+        lines(title, all, of, "");
+    }
+
+    /** @param more words below the chart */
+    private void lines(String title, List<Series> all, String of, String more) {
         List<Series> shown = all.stream()
                 .filter(series -> !series.points().isEmpty())
                 .sorted(Comparator.comparingDouble((Series series) -> -highest(series.points())))
@@ -151,7 +161,7 @@ final class Charts {
                 title,
                 shown.stream().map(Series::name).toList(),
                 "At most " + Figures.value(highest) + " " + of + " ("
-                        + shown.getFirst().name() + ")." + rest);
+                        + shown.getFirst().name() + ")." + more + rest);
     }
 
     private Plot spans(List<Point> points) {

@@ -160,6 +160,7 @@ public record RunSummary(
      * @param reason why it did not pass; empty when it did
      * @param config the text of the configuration, as it was used
      * @param traceHash the rolling hash over all events, 16 hexadecimal digits
+     * @param remarks sentences on what it proves less of than it seems to
      */
     public record Run(
             String scenario,
@@ -169,10 +170,28 @@ public record RunSummary(
             Outcome outcome,
             String reason,
             String config,
-            String traceHash) {
+            String traceHash,
+            List<String> remarks) {
+
+        public Run {
+            remarks = List.copyOf(remarks);
+        }
+
+        /** One without remarks. */
+        public Run(
+                String scenario,
+                long seed,
+                String version,
+                String commit,
+                Outcome outcome,
+                String reason,
+                String config,
+                String traceHash) {
+            this(scenario, seed, version, commit, outcome, reason, config, traceHash, List.of());
+        }
 
         Run failed(String why) {
-            return new Run(scenario, seed, version, commit, Outcome.FAILED, why, config, traceHash);
+            return new Run(scenario, seed, version, commit, Outcome.FAILED, why, config, traceHash, remarks);
         }
     }
 
@@ -343,12 +362,19 @@ public record RunSummary(
      * @param tier the rung that answered, empty for an abstention
      * @param right whether the answer held the words that the scenario expects, or there was none where it expects none; null
      *     where it expects nothing
+     * @param question its words; empty where they are not kept
      */
     public record Ask(
             long atNanos,
             long latencyNanos,
             String tier,
-            @Nullable Boolean right) {
+            @Nullable Boolean right,
+            String question) {
+
+        /** One whose words are not kept. */
+        public Ask(long atNanos, long latencyNanos, String tier, @Nullable Boolean right) {
+            this(atNanos, latencyNanos, tier, right, "");
+        }
 
         /** A question whose answer nobody judges. */
         public Ask(long atNanos, long latencyNanos, String tier) {

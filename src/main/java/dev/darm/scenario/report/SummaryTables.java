@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** The tables of a run; {@code most} is how many rows a list may have before the rest is counted only. */
 record SummaryTables(RunSummary run, int most) {
@@ -34,7 +35,10 @@ record SummaryTables(RunSummary run, int most) {
         tables.addAll(List.of(invariants(), faults()));
         if (!run.chaos().isEmpty()) tables.add(chaos());
         if (!run.roots().isEmpty()) tables.add(roots());
-        tables.addAll(List.of(commits(), recall(), links()));
+        tables.addAll(List.of(commits(), recall()));
+        Table missed = missed();
+        if (!missed.rows().isEmpty()) tables.add(missed);
+        tables.add(links());
         if (!run.sites().isEmpty()) tables.add(electricity());
         return List.copyOf(tables);
     }
@@ -59,7 +63,11 @@ record SummaryTables(RunSummary run, int most) {
                     words(bar.verdict()),
                     bar.source(),
                     bar.paper().isEmpty() ? "–" : bar.paper());
-        return table.note("Machines, links, disks and batteries are modelled: what was measured is an extrapolation.");
+        boolean empty = run.bars().stream().anyMatch(bar -> bar.measured() == null);
+        return table.note("Machines, links, disks and batteries are modelled: what was measured is an extrapolation."
+                + (empty
+                        ? " A dash means that the run had nothing of the kind to measure, such as no block after a cut."
+                        : ""));
     }
 
     Table invariants() {
@@ -74,7 +82,7 @@ record SummaryTables(RunSummary run, int most) {
         Table table = new Table("Faults injected")
                 .columns("at", "fault", "target", "lasted", "commits meanwhile", "next commit after");
         run.faults().stream().limit(most).forEach(fault -> table.row(row(fault)));
-        if (run.faults().isEmpty()) return table.note("The scenario injected none.");
+        if (run.faults().isEmpty()) return table.note("None was injected.");
         int hidden = run.faults().size() - most;
         return hidden > 0 ? table.note("and " + Figures.count(hidden) + " more faults") : table;
     }
@@ -200,10 +208,39 @@ record SummaryTables(RunSummary run, int most) {
         long asked = run.recall().asked();
         if (asked == 0) return table.note("Nobody asked.");
         for (Tier tier : run.recall().tiers()) table.row(row(tier.name(), tier.hits(), asked, tier.name()));
-        table.row(row("nobody", asked - run.recall().hits(), asked, ""));
+        long silent =
+                Math.clamp(asked - run.asks().size(), 0, asked - run.recall().hits());
+        table.row(row("nobody", asked - run.recall().hits() - silent, asked, ""));
+        if (silent > 0)
+            table.row("no reply came", Figures.count(silent), Figures.percent((double) silent / asked), "–", "–");
         return table.note(
                 Figures.count(run.recall().hits()) + " of " + Figures.count(asked) + " questions were answered ("
                         + Figures.percent((double) run.recall().hits() / asked) + ").");
+    }
+
+    /** The questions that did not always get the reply that the scenario expects; first those that missed it most often. */
+    private Table missed() {
+        Table table = new Table("Questions that missed their reply")
+                .columns("question", "replies", "without an answer", "with a wrong one", "the last at");
+        Map<String, List<Ask>> all = run.asks().stream()
+                .filter(ask -> ask.right() != null && !ask.question().isEmpty())
+                .collect(Collectors.groupingBy(Ask::question, TreeMap::new, Collectors.toList()));
+        List<List<Ask>> missed = all.values().stream()
+                .map(asks -> asks.stream().filter(ask -> !ask.judgedRight()).toList())
+                .filter(asks -> !asks.isEmpty())
+                .sorted(Comparator.comparingInt(asks -> -asks.size()))
+                .toList();
+        for (List<Ask> asks : missed.subList(0, Math.min(most, missed.size()))) {
+            String question = asks.getFirst().question();
+            long none = asks.stream().filter(ask -> ask.tier().isEmpty()).count();
+            table.row(
+                    question,
+                    Figures.count(all.getOrDefault(question, List.of()).size()),
+                    Figures.count(none),
+                    Figures.count(asks.size() - none),
+                    time(asks.stream().mapToLong(Ask::atNanos).max().orElseThrow()));
+        }
+        return missed.size() > most ? table.note("and " + Figures.count(missed.size() - most) + " more") : table;
     }
 
     private Object[] row(String name, long count, long asked, String tier) {

@@ -93,6 +93,7 @@ final class Electricity implements Site.Listener {
                             device.offWatts().orElse(0),
                             device.idleWatts(),
                             device.peakWatts())
+                    .unpluggedFor(fleet.node(name)::unpluggedNanos)
                     .beside(
                             fleet.uplinkOf(name).watts().orElse(0),
                             () -> network.joulesOfMachine(name) + servers.joules(name)));

@@ -91,7 +91,7 @@ final class Faulty {
     private Runnable apply(Fault fault) {
         return switch (fault) {
             case Fault.Crash(var nodes, Duration lasting) -> outage(nodes, SimulatedNode::crash, node -> {});
-            case Fault.PowerLoss(var nodes, Duration lasting) -> outage(nodes, SimulatedNode::crash, node -> {});
+            case Fault.PowerLoss(var nodes, Duration lasting) -> outage(nodes, SimulatedNode::losePower, node -> {});
             case Fault.Stranger(var nodes, Duration lasting) ->
                 outage(nodes, SimulatedNode::replaceByStranger, node -> {});
             case Fault.Restart(var nodes, Duration lasting) -> outage(nodes, SimulatedNode::stop, node -> {});

@@ -79,6 +79,9 @@ public final class SimulatedNode {
     /** Since when the node sleeps on a machine that stays on, or -1; and for how long it did so before. */
     private long dozesSince = -1;
 
+    private long unplugged;
+    private long unpluggedSince = -1;
+
     private long dozed;
     private long restartAfter = RESTART_AFTER;
 
@@ -213,6 +216,8 @@ public final class SimulatedNode {
         if (servers != null) machine.own(HttpCaller.class, servers);
         asleep = false;
         endDoze();
+        unplugged = unpluggedNanos();
+        unpluggedSince = -1;
         parts.seen().begins(name(), engine.localNow());
         meters = new Meters();
         machine.own(Meters.class, meters);
@@ -264,6 +269,17 @@ public final class SimulatedNode {
     /** For how long its machine has been on since the run began: without a command that switches it off, also while the node sleeps. */
     long onNanos() {
         return machine.upNanos() + dozed + (dozesSince < 0 ? 0 : engine.now() - dozesSince);
+    }
+
+    /** Its machine has no power until it starts again. */
+    void losePower() {
+        crash();
+        if (unpluggedSince < 0) unpluggedSince = engine.now();
+    }
+
+    /** For how long its machine has had no power since the run began. */
+    long unpluggedNanos() {
+        return unplugged + (unpluggedSince < 0 ? 0 : engine.now() - unpluggedSince);
     }
 
     private void endDoze() {

@@ -15,6 +15,7 @@ import dev.darm.sim.net.Wiring;
 import dev.darm.sim.seed.Seeds;
 import dev.darm.sim.trace.Build;
 import dev.darm.sim.trace.RollingHash;
+import dev.darm.sim.trace.VirtualTime;
 import dev.darm.world.Unlikely;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -161,8 +162,17 @@ public final class Simulation {
             for (SimulatedNode node : fleet.nodes())
                 seen.point(
                         seen.queues, node.name(), engine.now(), node.machine().backlog());
+            // or a chart goes on with what the node saw last
+            for (String node : down()) seen.point(seen.members, node, engine.now(), 0);
             options.progress().at(engine.now(), wall(), options.recorder().events());
         }
+    }
+
+    private List<String> down() {
+        return fleet.nodes().stream()
+                .filter(node -> !node.machine().alive())
+                .map(SimulatedNode::name)
+                .toList();
     }
 
     private double wall() {
@@ -201,10 +211,12 @@ public final class Simulation {
                         build.commit(),
                         outcome,
                         violation
-                                .map(broken -> broken.invariant() + " at " + broken.at() + ": " + broken.message())
+                                .map(broken -> broken.invariant() + " at "
+                                        + VirtualTime.text(broken.at().toNanos()) + ": " + broken.message())
                                 .orElse(""),
                         text(),
-                        RollingHash.hex(options.recorder().hash())),
+                        RollingHash.hex(options.recorder().hash()),
+                        ended ? RunRemarks.of(scenario.workload(), plan, down()) : List.of()),
                 new RunSummary.Cost(
                         wall(),
                         (cpu() - cpuStart) / 1e9,

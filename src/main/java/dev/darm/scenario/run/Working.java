@@ -172,7 +172,11 @@ final class Working {
                                             + work.question().ask() + "' without a source");
                         seen.told.merge("answers-have-sources", 1L, Long::sum);
                         seen.asks.add(new RunSummary.Ask(
-                                since, at - since, answer.abstained() ? "" : tier, right(work.question(), answer)));
+                                since,
+                                at - since,
+                                answer.abstained() ? "" : tier,
+                                right(work.question(), answer),
+                                work.question().ask()));
                     });
                 }),
                 again);

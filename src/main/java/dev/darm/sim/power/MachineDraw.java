@@ -19,6 +19,8 @@ public final class MachineDraw {
     private double computingJoules;
     private Rise besides = new Rise(() -> 0);
     private double attachedWatts;
+    private LongSupplier unpluggedNanos = () -> 0;
+    private long unpluggedBefore;
 
     /**
      * @param offWatts drawn while it is switched off and plugged in
@@ -53,6 +55,12 @@ public final class MachineDraw {
         return this;
     }
 
+    /** @param nanos for how long it has had no power since the run began, and so drew nothing */
+    public MachineDraw unpluggedFor(LongSupplier nanos) {
+        unpluggedNanos = nanos;
+        return this;
+    }
+
     public Machine machine() {
         return machine;
     }
@@ -63,11 +71,14 @@ public final class MachineDraw {
         long up = onNanos.getAsLong();
         double on = Math.clamp((double) (up - upBefore) / nanos, 0, 1);
         double load = Math.clamp((double) (worked - workedBefore) / cores / nanos, 0, on);
+        long unplugged = unpluggedNanos.getAsLong();
+        double off = Math.max(0, 1 - on - (double) (unplugged - unpluggedBefore) / nanos);
+        unpluggedBefore = unplugged;
         workedBefore = worked;
         upBefore = up;
         double computing = load * (peakWatts - idleWatts) + besides.watts(nanos);
         computingJoules += computing * nanos / 1e9;
-        watts = on * (idleWatts + attachedWatts) + (1 - on) * offWatts + computing;
+        watts = on * (idleWatts + attachedWatts) + off * offWatts + computing;
         return watts;
     }
 

@@ -200,6 +200,8 @@ class SimCommandTest {
 
         Puppet.Ran replay = puppet.sim("replay", trace.toString());
         Puppet.Ran part = puppet.sim("replay", trace.toString(), "--to", "5s", "--node", "n1");
+        assertThat(puppet.sim("trace", trace.toString(), "--node", "m1").err())
+                .contains("a machine 'm1'; expected one of");
 
         String hash = run.out().lines().toList().getLast();
         assertThat(replay.exit()).as(replay::toString).isZero();

@@ -77,7 +77,7 @@ class HtmlReportTest {
         String page = HtmlReport.html(Summaries.empty());
 
         assertThat(parsed(page).getElementsByTagName("figure").getLength()).isZero();
-        assertThat(page).contains("The scenario injected none.", "No block was committed.", "Nobody asked.");
+        assertThat(page).contains("None was injected.", "No block was committed.", "Nobody asked.");
     }
 
     @Property(tries = 200)

@@ -49,7 +49,7 @@ class TerminalReportTest {
     @Test
     void aRunInWhichNothingHappenedSaysSo() {
         assertThat(TerminalReport.text(Summaries.empty()))
-                .contains("The scenario checks none.", "The scenario injected none.", "No block was committed.")
+                .contains("The scenario checks none.", "None was injected.", "No block was committed.")
                 .contains("Nobody asked.", "No message left its machine.", "trace hash = 0000000000000000");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.gateway.port.BranchPort;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.report.RunSummary;
+import dev.darm.scenario.report.TerminalReport;
 import dev.darm.sim.engine.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -200,5 +201,33 @@ class SmallFleetSimTest {
                 .isEqualTo(hash(fifo));
         Path written = Files.writeString(home.resolve("written.conf"), file.write(file.plan(1), "written"));
         assertThat(hash(run(Scenario.read(written)))).isEqualTo(hash(fifo));
+    }
+
+    @Test
+    void aRunThatPassesSaysWhatItLeftOutAndMachinesWithoutPowerDrawNone() throws IOException {
+        RunSummary run = run(scenario("pi-4", """
+                duration = 10 m
+                workload.documents += { name = late.md, text = "The pump runs at 6." }
+                workload.ingest.per-hour = 0
+                workload.questions = [{ ask = "When does the pump run?", document = late.md }, { ask = "Who painted the fence?", says = Ada }]
+                workload.asks { per-hour = 600, from = 20 s }
+                timeline = [{ at = 1 m, fault = power-loss, nodes = all }]""")).summary();
+
+        assertThat(TerminalReport.text(run))
+                .containsSubsequence(
+                        "Mind: down at the end",
+                        "“n1”",
+                        "and 1 more",
+                        "never fed in",
+                        "late.md",
+                        "never asked",
+                        "When does the pump run?")
+                .containsSubsequence("no reply came", "Questions that missed their reply", "Who painted the fence?");
+        assertThat(run.members())
+                .hasSize(4)
+                .allMatch(seen -> seen.points().getLast().value() == 0);
+        assertThat(run.sites().getFirst().used())
+                .as("watt-hours of four for a minute")
+                .isBetween(0.1, 0.4);
     }
 }
