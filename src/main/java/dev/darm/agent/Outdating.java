@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public final class Outdating {
 
     /** The most words in a row by which two values of one thing differ. Chosen. */
     private static final int LONGEST_VALUE = 4;
+
+    private static final Pattern VALUE_AT_THE_END =
+            Pattern.compile("(?: [\\p{Lu}\\d]\\S*+){1,%d}$".formatted(LONGEST_VALUE));
 
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -110,6 +114,14 @@ public final class Outdating {
         return IntStream.range(0, finds.size())
                 .mapToObj(at -> at < COMPARED ? finds.get(at).givingWayTo(among.successor(at)) : finds.get(at))
                 .toList();
+    }
+
+    /** The text to recall by, to see what has outdated {@code claim}: without a name or number at its end, for what lacks a word that is asked for is on another matter. */
+    public static String withoutValue(String claim) {
+        Matcher value = VALUE_AT_THE_END.matcher(claim);
+        return value.find() && claim.lastIndexOf(' ', value.start() - 1) > 0
+                ? claim.substring(0, value.start())
+                : claim;
     }
 
     /** Whether {@code later} gives another value for what {@code earlier} says, or tells of a change and shares a word with it. It errs towards yes. */

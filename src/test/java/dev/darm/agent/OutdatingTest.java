@@ -96,4 +96,15 @@ class OutdatingTest {
     void aDateThatIsStillToComeOutdatesNothing() throws IOException {
         assertThat(marks("rent")).noneMatch(mark -> mark.matches(".*400.* → .*"));
     }
+
+    @Test
+    void aClaimIsFoundOutdatedByItsOwnWordsWithoutItsValue() throws IOException {
+        agent.learn("2026-01-05.md", "Yarro runs on Windows 11.\n\nQuenda supports Debian 11.\n");
+        agent.learn("2026-02-05.md", "Yarro runs on Debian 12.\n\nQuenda supports Fedora 40.\n");
+
+        assertThat(marks(Outdating.withoutValue("Yarro runs on Windows 11.")))
+                .contains("Yarro runs on Windows 11. → Yarro runs on Debian 12.");
+        assertThat(marks(Outdating.withoutValue("Quenda supports Debian 11.")))
+                .noneMatch(mark -> mark.startsWith("Quenda"));
+    }
 }

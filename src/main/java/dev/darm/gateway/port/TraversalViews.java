@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
+import dev.darm.agent.Outdating;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ProvenancePort.SideView;
 import dev.darm.memory.claim.Claim;
@@ -130,9 +131,7 @@ final class TraversalViews implements TraversalPort {
                 .filter(any -> SourceRef.uris(entry.sources()).size() == 1);
         if (status.isPresent())
             return CompletableFuture.completedStage(Optional.of(new PastView(id, null, status.get())));
-        // asked for "Windows 11", recall would take a claim without that number for one on another thing
-        return port.recall(
-                        entry.claim().text().replaceFirst(" \\d[\\d.]{0,20}$", ""), COMPARED, true, MemoryFilter.NONE)
+        return port.recall(Outdating.withoutValue(entry.claim().text()), COMPARED, true, MemoryFilter.NONE)
                 .thenApply(finds -> finds.found().stream()
                         .filter(find -> find.id().equals(id) && find.outdatedBy() != null)
                         .findFirst()
