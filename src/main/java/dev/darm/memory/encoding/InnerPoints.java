@@ -81,10 +81,11 @@ final class InnerPoints {
             9,
             "(\\b\\d{1,5} (?:[NS][EW]?|[EW]))\\.(?= (?:(?:\\p{Lu}[\\p{L}'-]++|\\d{1,3}(?:st|nd|rd|th)) ){0,3}(?:Street|St|Avenue|Ave|Road|Rd|Lane|Ln|Boulevard|Blvd|Drive|Dr|Way|Highway|Hwy|Parkway|Pkwy|Place|Court|Main|Broadway)\\b)");
 
-    /** A number or an address in brackets that stands as a sentence, one that begins with "Ours", and "This is called a quorum": none says of what it speaks. */
+    /** A number or an address in brackets that stands as a sentence, one that begins with "Ours", "This is called a quorum", and "The reason is …": none says of what it speaks. */
     private static final BeforeAPoint BELONGING = BeforeAPoint.of(
             5,
             "([\\p{L}\\p{N})]{2})\\.(?= \\((?:[+\\d][\\d ./-]{5,24}|[\\w.+-]{1,60}@[\\w.-]{3,60})\\)| (?:Ours|Mine|Theirs|Yours) (?:is|are|was|were|has|have)\\b"
+                    + "| The reason (?:for (?:this|that) )?(?:is|was) | (?:This|That) (?:is|was) (?:because|due to) "
                     + "| (?:This|That|These)(?: \\p{Ll}{2,20}){0,2} (?:is|are) (?:also )?(?:called|known as|referred to as) (?!by|when|from|on|with|in|at|for|if|after|before|once|each|every|to|\\p{Ll}+ly))");
 
     /** "The U.S. Senate", "5 p.m. Monday", "7 lbs. 6 oz". Two sentences that are taken for one are true all the same. */

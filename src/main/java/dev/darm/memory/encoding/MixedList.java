@@ -103,7 +103,8 @@ final class MixedList {
                 .map(list -> list.inOneSentence("").isEmpty())
                 .orElseGet(() -> PassageBlocks.of(block, 0).stream()
                         .anyMatch(one -> one instanceof Item item
-                                && item.parents().isEmpty()
+                                && (item.parents().isEmpty()
+                                        || item.parents().getFirst().endsWith(":"))
                                 && !isFragment(item)
                                 && !item.text().toString().endsWith(":")));
     }

@@ -223,4 +223,19 @@ class ClubPagesTest {
         assertThat(read("a.txt", "\nGarden Pump\n\nh2. Cleaning\n\nThe filter is rinsed in May."))
                 .containsExactly("The filter is rinsed in May. @ Garden Pump \u203A Cleaning");
     }
+
+    @Test
+    void aLeadInHeadsLabelledItemsThoughOneOfThemIsNoSentence() {
+        String list = "The router comes with these default codes:\n\n* Panel:\n    * Name: `admin`\n    * No PIN code";
+
+        assertThat(read("a.md", list)).hasSize(2).allMatch(claim -> claim.contains("default codes"));
+    }
+
+    @Test
+    void aReasonStaysWithWhatItExplains() {
+        assertThat(read("a.md", "The mouse works only in relative mode. The reason is that many drivers are faulty."))
+                .singleElement()
+                .asString()
+                .contains("mouse", "drivers");
+    }
 }
