@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +37,12 @@ import picocli.CommandLine.Spec;
         description =
                 "Stops the nodes of a deployment that run on this machine. Nothing is lost; --wipe deletes their data, and asks before it does it where somebody sits at a terminal.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ./darm down", "  ./darm down --wipe", "  ./darm down my-cluster"})
+        footer = {
+            "  ./darm down",
+            "  ./darm down --wipe",
+            "  ./darm down my-cluster",
+            "  ./darm down --only node-2 && ./darm up"
+        })
 final class DownCommand implements Callable<Integer> {
 
     /** As {@code TimeoutStopSec} of the systemd unit. */
@@ -60,10 +66,30 @@ final class DownCommand implements Callable<Integer> {
             description = "Do not ask.")
     boolean yes;
 
+    @Option(
+            names = "--only",
+            paramLabel = "NODE",
+            description = "Stop this node alone, whatever that means for the quorum; `./darm up` starts it anew.")
+    @Nullable
+    String only;
+
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
         Deployment deployment = folder.load();
+        List<NodeProcess> all = Stream.concat(deployment.allProcesses().stream(), deployment.strays().stream())
+                .toList();
+        List<NodeProcess> meant = all.stream()
+                .filter(node -> only == null || node.name().equals(only))
+                .toList();
+        if (only != null && wipe)
+            throw new Failure(ExitCode.USAGE, "--wipe deletes the data of all nodes; expected it without --only");
+        if (meant.isEmpty())
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "--only: there is no node '" + only + "'; expected one of "
+                            + String.join(
+                                    ", ", all.stream().map(NodeProcess::name).toList()));
         if (wipe
                 && !yes
                 && Confirmation.canBeAsked()
@@ -71,10 +97,13 @@ final class DownCommand implements Callable<Integer> {
             out.println("Nothing was stopped or deleted.");
             return ExitCode.USAGE.code();
         }
-        boolean orderly = stop(deployment.allProcesses(), out);
+        if (only != null && meant.getFirst().processes().isEmpty()) {
+            out.println(only + " does not run on this machine.");
+            return ExitCode.OK.code();
+        }
+        boolean orderly = stop(meant, out);
         if (wipe) {
-            if (deployment.allProcesses().stream()
-                    .anyMatch(node -> !node.processes().isEmpty()))
+            if (all.stream().anyMatch(node -> !node.processes().isEmpty()))
                 throw new Failure(ExitCode.UNAVAILABLE, "nothing is deleted, for a node still runs");
             wipe(deployment, out);
         }

@@ -12,6 +12,7 @@ import dev.darm.cli.deployment.Program;
 import dev.darm.cli.deployment.Supervision;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
+import dev.darm.node.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +87,7 @@ final class UpCommand implements Callable<Integer> {
         FullDisks.of(deployment).forEach(out::println);
         out.flush();
         Preparation.of(deployment).forEach(line -> out.println(line));
+        tellOfChanges(deployment, out);
         requireFreePorts(deployment);
 
         List<NodeProcess> started = new CopyOnWriteArrayList<>();
@@ -129,6 +132,26 @@ final class UpCommand implements Callable<Integer> {
         }
         // on a slow machine that took a minute, in which nodes may have gone
         arrivals.await(mostNanos);
+    }
+
+    /** A node reads its files when it starts, and never again. */
+    private static void tellOfChanges(Deployment deployment, PrintWriter out) {
+        for (NodeProcess stray : deployment.strays())
+            out.printf(
+                    "%s runs, and has no file any more: `./darm down %s --only %1$s` stops it.%n",
+                    stray.name(), deployment.folder());
+        for (int i = 0; i < deployment.nodes().size(); i++) {
+            NodeConfig node = deployment.nodes().get(i);
+            NodeProcess process = deployment.processes().get(i);
+            Stream.of(node.file(), deployment.folder().resolve("deployment.conf"), node.validatorFile())
+                    .filter(file ->
+                            process.startedBefore(file) && process.running().isPresent())
+                    .findFirst()
+                    .ifPresent(file -> out.printf(
+                            "%s has changed since %s started; it goes by that after `./darm down %s --only %2$s` and this command.%n",
+                            file, process.name(), deployment.folder()));
+        }
+        out.flush();
     }
 
     /** Else the nodes of another deployment would be taken for these. */

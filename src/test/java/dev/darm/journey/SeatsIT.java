@@ -97,7 +97,17 @@ class SeatsIT {
             bothRootsHoldByTheCommandAndOverHttp(1, before);
 
             assertThat(ok(cluster.tell("validators", "rotate", "node-2")).out()).contains("start the node anew");
-            cluster.kill(1);
+            assertThat(ok(cluster.up()).out())
+                    .contains("has changed since node-2 started")
+                    .doesNotContain("since node-1");
+            assertThat(ok(LocalCluster.darm("down", cluster.folder.toString(), "--only", "node-2"))
+                            .out())
+                    .isEqualToIgnoringNewLines("node-2 stopped.");
+            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            ok(cluster.tell("validators", "list")).out())
+                    .contains("out of reach"));
+            assertThat(cluster.tell("validators", "leave", "node-3").err())
+                    .contains("the chain would stand", "Bring back node-2");
             ok(cluster.up());
             String after = append(1, "signed with the second key");
             proves(1, after);
@@ -119,6 +129,16 @@ class SeatsIT {
                             ok(cluster.tell("chain", "verify")).out())
                     .contains("4 of 4 nodes", "all agree"));
             proves(0, without);
+
+            Path file = cluster.folder.resolve("node-4.conf");
+            Path away = Files.move(file, temp.resolve("node-4.away"));
+            try {
+                assertThat(ok(LocalCluster.darm("down", cluster.folder.toString()))
+                                .out())
+                        .contains("node-4 stopped.");
+            } finally {
+                Files.move(away, file);
+            }
         }
     }
 }

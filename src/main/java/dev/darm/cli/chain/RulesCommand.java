@@ -59,6 +59,8 @@ import picocli.CommandLine.Spec;
         })
 public final class RulesCommand implements Callable<Integer> {
 
+    private static final RuleSections.Key INDEPENDENT = new RuleSections.Key("consolidation", "min-independent");
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     CommandSpec spec;
@@ -141,6 +143,12 @@ public final class RulesCommand implements Callable<Integer> {
             words.printf(
                     "From height %d on (the chain is at %d): %s%n",
                     change.from(), now.height(), words(now.last(), terms.whole(Optional.of(change.rules()))));
+            terms.whole(Optional.of(change.rules()))
+                    .find(INDEPENDENT)
+                    .filter(least -> !least.equals(List.of("1"))
+                            && !now.last().find(INDEPENDENT).equals(Optional.of(least)))
+                    .ifPresent(least -> words.println("Mind: what fewer than " + least.getFirst()
+                            + " sources say is then not learned, and waits without a word."));
             var validators = ValidatorsCommand.Reported.of(target.api()).set();
             RulesChange approved = change;
             for (var key : ValidatorKeys.of(

@@ -20,8 +20,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -127,6 +129,11 @@ public final class ValidatorsCommand implements Callable<Integer> {
         @Nullable
         Path out;
 
+        @Option(
+                names = "--force",
+                description = "Also where too few validators would be in reach afterwards, so that the chain stands.")
+        boolean force;
+
         /** Carries out a change that nobody has approved yet, for the present term. */
         boolean propose(Reported now, SeatChange change, Path file, List<SigningKey> more) throws InterruptedException {
             Hash term = now.term(target);
@@ -143,6 +150,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
             }
             Optional<String> hindrance = change.hindrance(now.set(), term);
             if (hindrance.isPresent()) throw new Failure(ExitCode.USAGE, change.words() + ": " + hindrance.get());
+            requireQuorumAfter(change, now, words);
             SeatChange approved = change;
             for (SigningKey key : ValidatorKeys.of(target.deployment(), one -> maySign(one, now.set(), change)))
                 approved = approved.approve(now.chainId(), key);
@@ -154,15 +162,71 @@ public final class ValidatorsCommand implements Callable<Integer> {
             }
             HexFile.write(file, approved);
             words.printf(
-                    "%s: %s.%nApproved by power %d of %d. The change is in %s: on a machine with another validator's key, run%n"
+                    "%s: %s.%nApproved by power %d of %d. The change is in %s: on a machine with %s, run%n"
                             + "  ./darm validators approve %s%n",
                     approved.words(),
                     refusal.get(),
                     approved.power(now.set()),
                     now.set().totalPower(),
                     file,
+                    lacksItsOwn(approved, now.set()) ? "the new key of " + change.name() : "another validator's key",
                     file);
             return false;
+        }
+
+        private static boolean lacksItsOwn(SeatChange change, ValidatorSet validators) {
+            return change.seat()
+                    .map(SeatChange.Seat::key)
+                    .filter(key -> validators.find(key).isEmpty()
+                            && change.approvals().stream()
+                                    .noneMatch(one -> one.key().equals(key)))
+                    .isPresent();
+        }
+
+        /** A chain that stands cannot decide to take the change back. */
+        private void requireQuorumAfter(SeatChange change, Reported now, PrintWriter words) {
+            ValidatorSet after = change.applyTo(now.set());
+            Set<String> here = new HashSet<>();
+            for (JsonNode row : now.rows())
+                if (row.path("connected").asBoolean()) here.add(row.path("name").asText());
+            Optional<ValidatorSet.Member> before = now.set().find(change.name());
+            if (before.isEmpty() && isMember(change.name())) here.add(change.name());
+            if (power(after, here) < after.quorumPower() && !force) {
+                List<String> away = after.members().stream()
+                        .map(ValidatorSet.Member::name)
+                        .filter(name -> !here.contains(name))
+                        .toList();
+                throw new Failure(
+                        ExitCode.USAGE,
+                        "%s: the chain would stand, for a block would need power %d, and %d is in reach. Bring back %s first, or take the seat of one that is gone for good; --force does it all the same"
+                                .formatted(
+                                        change.words(),
+                                        after.quorumPower(),
+                                        power(after, here),
+                                        String.join(", ", away)));
+            }
+            boolean otherKey = before.isPresent()
+                    && change.seat()
+                            .filter(seat -> !seat.key().equals(before.get().key()))
+                            .isPresent();
+            if (otherKey && here.remove(change.name()) && power(after, here) < after.quorumPower())
+                words.println(
+                        "No block will be decided after this one until " + change.name() + " runs with its new key.");
+        }
+
+        private boolean isMember(String name) {
+            for (JsonNode member :
+                    target.api().get("/darm/status", Duration.ofSeconds(10)).path("members"))
+                if (member.path("name").asText().equals(name)
+                        && member.path("reachable").asBoolean()) return true;
+            return false;
+        }
+
+        private static long power(ValidatorSet validators, Set<String> of) {
+            return validators.members().stream()
+                    .filter(one -> of.contains(one.name()))
+                    .mapToLong(ValidatorSet.Member::power)
+                    .sum();
         }
 
         /** Validators, and the one that enters. */
@@ -359,7 +423,9 @@ public final class ValidatorsCommand implements Callable<Integer> {
             }
             spec.commandLine()
                     .getOut()
-                    .printf("%s has the new key; start the node anew to vote with it.%n", node.validatorFile());
+                    .printf(
+                            "%s has the new key; start the node anew to vote with it: `./darm down --only %s` and `./darm up`, each with the deployment's folder, or systemctl restart darm@%2$s.%n",
+                            node.validatorFile(), name);
             return ExitCode.OK.code();
         }
     }

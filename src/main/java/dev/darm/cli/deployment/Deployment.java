@@ -112,6 +112,14 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
         return Stream.concat(processes().stream(), encoder().stream()).toList();
     }
 
+    /** Nodes that were started from this folder and still run, though they were renamed or their file is gone. */
+    public List<NodeProcess> strays() {
+        List<String> known = processes().stream().map(NodeProcess::name).toList();
+        return NodeProcess.startedFrom(folder, runFolder()).stream()
+                .filter(node -> !known.contains(node.name()))
+                .toList();
+    }
+
     /** Where the nodes of this folder answer HTTP. */
     public List<String> addresses() {
         return new Contacts(contacts()).addresses();

@@ -1,5 +1,6 @@
 package dev.darm.cli.deployment;
 
+import dev.darm.node.ProcessLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +28,34 @@ public record NodeProcess(String name, Program program, Path runFolder) {
 
     private static final String SUPERVISE = "scripts/supervise ";
 
+    /** The mark and the node file in the command line of a node, and of its supervisor. */
+    private static final Pattern OF_A_NODE =
+            Pattern.compile(" -Ddarm\\.run=(.+?) (?:@|-XX:).* node (?:--again )?(.+\\.conf)$");
+
     /** So long a shell may take to start a process and say so. */
     private static final Duration SHELL_PATIENCE = Duration.ofSeconds(20);
+
+    /** The nodes that run in {@code runFolder} and were started from a file in {@code folder}, whether that is still there or not. */
+    static List<NodeProcess> startedFrom(Path folder, Path runFolder) {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .map(OF_A_NODE::matcher)
+                .filter(line ->
+                        line.find() && folder.equals(Path.of(line.group(2)).getParent()))
+                .map(line -> new NodeProcess(
+                        String.valueOf(Path.of(line.group(1)).getFileName()),
+                        new Program.Node(Path.of(line.group(2)), ProcessLimits.NONE),
+                        runFolder))
+                .distinct()
+                .filter(node -> !node.processes().isEmpty())
+                .toList();
+    }
+
+    /** Whether {@code other} was written after the node's process began. */
+    public boolean startedBefore(Path other) {
+        long began = file(".pid").toFile().lastModified();
+        return began > 0 && other.toFile().lastModified() > began;
+    }
 
     public Path logFile() {
         return file(".log");

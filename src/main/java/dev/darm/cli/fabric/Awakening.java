@@ -1,5 +1,6 @@
 package dev.darm.cli.fabric;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.fabric.wake.WakeMethod;
 import dev.darm.fabric.wake.Waking;
@@ -90,6 +91,12 @@ final class Awakening {
 
     /** Returns when the node, which starts by itself, is ready. */
     void await() throws InterruptedException {
+        try (var _ = CommandSilence.waitingFor(node + " to be ready")) {
+            untilReady();
+        }
+    }
+
+    private void untilReady() throws InterruptedException {
         long began = time.nanos();
         boolean told = false;
         for (Sight sight = look.get(); sight != Sight.READY; sight = look.get()) {

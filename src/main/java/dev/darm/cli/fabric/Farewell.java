@@ -1,6 +1,7 @@
 package dev.darm.cli.fabric;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.node.ExitCode;
@@ -23,6 +24,13 @@ final class Farewell {
      * @throws Failure when the fleet needs the node, or it does not answer at first
      */
     static void await(NodeApi node, ObjectNode wish, Duration most, PrintWriter out) throws InterruptedException {
+        try (var _ = CommandSilence.waitingFor("the node to leave")) {
+            untilGone(node, wish, most, out);
+        }
+    }
+
+    private static void untilGone(NodeApi node, ObjectNode wish, Duration most, PrintWriter out)
+            throws InterruptedException {
         long began = System.nanoTime();
         String told = "";
         while (true) {

@@ -1,5 +1,6 @@
 package dev.darm.cli.fabric;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.node.ExitCode;
@@ -25,6 +26,11 @@ public final class SleepCommand extends OneNodeCommand {
     private static final Duration LONGEST = Duration.ofDays(7);
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+    /** A machine that is switched off at once may never be seen to nap. */
+    private static final Duration FALLING_ASLEEP = Duration.ofSeconds(20);
+
+    private static final Duration LOOK = Duration.ofMillis(250);
+
     @Option(
             names = "--for",
             paramLabel = "TIME",
@@ -43,7 +49,18 @@ public final class SleepCommand extends OneNodeCommand {
                 NodeApi.JSON.createObjectNode().put("seconds", nap.duration().toSeconds()),
                 PATIENCE,
                 out);
+        awaitNap();
         out.printf("%s sleeps for %s. `./darm fabric wake %s` wakes it.%n", node, Moment.brief(nap.nanos()), node);
         return ExitCode.OK.code();
+    }
+
+    /** Until then a node that is to be woken seems awake, or gone. */
+    private void awaitNap() throws InterruptedException {
+        NodeApi api = api();
+        String address = target.address(node);
+        long deadline = System.nanoTime() + FALLING_ASLEEP.toNanos();
+        try (var _ = CommandSilence.waitingFor(node + " to fall asleep")) {
+            while (!api.isOk(address, "/nap") && System.nanoTime() < deadline) Thread.sleep(LOOK);
+        }
     }
 }

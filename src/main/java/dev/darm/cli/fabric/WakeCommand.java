@@ -40,16 +40,13 @@ public final class WakeCommand extends OneNodeCommand {
         PrintWriter out = spec.commandLine().getOut();
         String address = target.address(node);
         NodeApi api = api();
-        Awakening awakening = awakening(() -> look(api, address));
+        Awakening awakening = awakening(() -> lookAndEndNap(api, address));
         Sight sight = look(api, address);
         if (sight == Sight.READY) {
             out.println(node + " is awake already.");
             return ExitCode.OK.code();
         }
-        if (sight == Sight.STARTING) {
-            if (naps(api, address)) api.post("/wake", NodeApi.JSON.createObjectNode(), PATIENCE);
-            awakening.await();
-        } else if (startsHere()) {
+        if (sight == Sight.STARTING || startsHere()) {
             awakening.await();
         } else {
             WakeAddress signal = signal(address);
@@ -100,9 +97,12 @@ public final class WakeCommand extends OneNodeCommand {
         };
     }
 
-    /** Whether the node sleeps on a machine that stays on. */
-    private static boolean naps(NodeApi api, String address) {
-        return api.isOk(address, "/nap");
+    /** Wakes a node that sleeps on a machine that stays on; one that was still leaving at the last look may do so now. */
+    private static Sight lookAndEndNap(NodeApi api, String address) {
+        Sight seen = look(api, address);
+        if (seen == Sight.STARTING && api.isOk(address, "/nap"))
+            api.post("/wake", NodeApi.JSON.createObjectNode(), PATIENCE);
+        return seen;
     }
 
     /** Starts the node if it was one of `./darm up` on this machine, and was sent away. */

@@ -1,7 +1,9 @@
 package dev.darm.gateway.http;
 
+import akka.Done;
 import akka.NotUsed;
 import akka.actor.ClassicActorSystemProvider;
+import akka.actor.CoordinatedShutdown;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpRequest;
@@ -86,7 +88,15 @@ public final class GatewayServer {
                         server.settings.getTimeouts().idleTimeout())
                 .to(Sink.foreach(server::receive))
                 .run(server.materializer)
-                .thenApply(Tcp.ServerBinding::localAddress);
+                .thenApply(binding -> {
+                    // an actor system whose connections hang does not end, and a node that naps needs the port
+                    CoordinatedShutdown.get(system)
+                            .addTask(
+                                    CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
+                                    "free-the-http-port",
+                                    () -> binding.unbind().handle((freed, failure) -> Done.done()));
+                    return binding.localAddress();
+                });
     }
 
     private void receive(Tcp.IncomingConnection connection) {

@@ -26,7 +26,10 @@ final class Support {
     static String of(LongTermEntry entry, int heads) {
         String agreed = entry.votes() == 0
                 ? "agreed on"
-                : "agreed by %d of %d".formatted(entry.votes(), Math.max(heads, entry.votes()));
+                // so few were no quorum of today's heads
+                : 2 * entry.votes() <= heads
+                        ? "agreed by %d of the heads of then".formatted(entry.votes())
+                        : "agreed by %d of %d".formatted(entry.votes(), Math.max(heads, entry.votes()));
         String who = ofAgents(entry.sources()).orElse(agreed);
         return switch (entry.standing()) {
             case HELD -> who;
