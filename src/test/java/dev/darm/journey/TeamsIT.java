@@ -264,11 +264,19 @@ class TeamsIT {
         } finally {
             ok(cluster.tell("models", "remove", "scripted"));
         }
-        // a run that takes more than a second to fail says so in its text
         assertThat(NodeClients.chat(node, cluster.token(), "team/chatter", "Is any model there?")
                         .toString())
-                .containsAnyOf("\"status\":503", "No answer.")
-                .contains("no model");
+                .contains("\"status\":409", "the fleet has none");
+        cluster.tell("models", "add", "gone", "http://127.0.0.1:" + FreePorts.take() + "/v1", "--billions", "3");
+        try {
+            // a run that takes more than a second to fail says so in its text
+            assertThat(NodeClients.chat(node, cluster.token(), "team/chatter", "Is any model there?")
+                            .toString())
+                    .containsAnyOf("\"status\":503", "No answer.")
+                    .containsAnyOf("nothing listens there", "no model");
+        } finally {
+            ok(cluster.tell("models", "remove", "gone"));
+        }
     }
 
     @Test
