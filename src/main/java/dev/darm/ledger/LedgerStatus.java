@@ -34,8 +34,11 @@ public record LedgerStatus(
         implements WireMessage {
 
     static final String STALLED = "stalled";
-    static final String STOPPED = "stopped";
+    public static final String STOPPED = "stopped";
     public static final String FORKED = "forked";
+
+    /** The step of a node that has no seat, or another key than its seat's. */
+    public static final String FOLLOWS = "follows";
 
     /** Whether the chain does not move here though it should, or has a rival; {@link #standing} says why. */
     public boolean isStuck() {

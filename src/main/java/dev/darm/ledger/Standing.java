@@ -60,7 +60,7 @@ record Standing(
     private String step() {
         if (lack.isPresent()) return LedgerStatus.STOPPED;
         if (fork.isPresent()) return LedgerStatus.FORKED;
-        if (consensus.isEmpty()) return "follows";
+        if (consensus.isEmpty()) return LedgerStatus.FOLLOWS;
         if (!inProgress()) return "idle";
         return consensus.get().step().name().toLowerCase(Locale.ROOT);
     }

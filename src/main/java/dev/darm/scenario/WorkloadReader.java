@@ -57,14 +57,6 @@ final class WorkloadReader {
         unique(section, documents);
         List<Work.Question> questions = new ArrayList<>();
         for (Section entry : section.sections("questions")) questions.add(question(entry, documents));
-        if ((generated > 0 || !documents.isEmpty()) && !section.has("ingest"))
-            throw ScenarioError.at(
-                    section.required("documents").origin(),
-                    "these documents would never be fed in; expected 'ingest' beside them, such as ingest { per-hour = 120, from = 10 s }");
-        if (!questions.isEmpty() && !section.has("asks"))
-            throw ScenarioError.at(
-                    section.required("questions").origin(),
-                    "these questions would never be asked; expected 'asks' beside them, such as asks { per-hour = 240, from = 1 m }");
         Optional<Section> feedback = section.section("feedback");
         Workload workload = new Workload(
                 documents,
@@ -83,6 +75,14 @@ final class WorkloadReader {
                 items(section));
         feedback.ifPresent(Section::done);
         section.done();
+        if ((generated > 0 || !documents.isEmpty()) && !section.has("ingest"))
+            throw ScenarioError.at(
+                    section.required("documents").origin(),
+                    "these documents would never be fed in; expected 'ingest' beside them, such as ingest { per-hour = 120, from = 10 s }");
+        if (!questions.isEmpty() && !section.has("asks"))
+            throw ScenarioError.at(
+                    section.required("questions").origin(),
+                    "these questions would never be asked; expected 'asks' beside them, such as asks { per-hour = 240, from = 1 m }");
         return workload;
     }
 

@@ -12,7 +12,7 @@ class LeaveCommandsTest {
     @Test
     void aNodeIsSentToSleepOrAway() throws IOException {
         try (CannedNode node = new CannedNode()) {
-            node.says("/darm/leave", 200, LEAVES);
+            node.says("/darm/leave", 200, LEAVES).says("/nap", 200, "{}");
 
             assertThat(node.darm("fabric", "sleep", "node-4", "--for", "90m").out())
                     .startsWith("node-4 sleeps for 1:30:00. `./darm fabric wake node-4` wakes it.");

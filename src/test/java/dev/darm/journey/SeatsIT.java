@@ -97,6 +97,11 @@ class SeatsIT {
             bothRootsHoldByTheCommandAndOverHttp(1, before);
 
             assertThat(ok(cluster.tell("validators", "rotate", "node-2")).out()).contains("start the node anew");
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .until(() ->
+                            cluster.get(1, "/darm/status").path("step").asText().equals("follows"));
+            assertThat(cluster.tell("validators", "leave", "node-3").err()).contains("node-2 runs and does not vote");
             assertThat(ok(cluster.up()).out())
                     .contains("has changed since node-2 started")
                     .doesNotContain("since node-1");
@@ -107,7 +112,7 @@ class SeatsIT {
                             ok(cluster.tell("validators", "list")).out())
                     .contains("out of reach"));
             assertThat(cluster.tell("validators", "leave", "node-3").err())
-                    .contains("the chain would stand", "Bring back node-2");
+                    .contains("the chain would stand", "node-2 is out of reach");
             ok(cluster.up());
             String after = append(1, "signed with the second key");
             proves(1, after);

@@ -71,6 +71,7 @@ class BadScenarioTest {
                 arguments("workload.documents = [{ folder = nowhere }]", 3, "'folder': expected a folder"),
                 arguments("workload.documents = [{ name = a.md, text = x }]", 3, "would never be fed in"),
                 arguments("workload.questions = [{ ask = q }]", 3, "would never be asked"),
+                arguments("workload { questions = [{ ask = q }], aks { per-hour = 1 } }", 3, "the nearest is 'asks'"),
                 arguments(
                         "nodes = [{ count = 4, device = pi-5, power = solar }]",
                         3,

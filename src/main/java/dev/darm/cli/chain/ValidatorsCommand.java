@@ -20,10 +20,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -150,7 +148,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
             }
             Optional<String> hindrance = change.hindrance(now.set(), term);
             if (hindrance.isPresent()) throw new Failure(ExitCode.USAGE, change.words() + ": " + hindrance.get());
-            requireQuorumAfter(change, now, words);
+            requireQuorumAfter(change, now.set(), words);
             SeatChange approved = change;
             for (SigningKey key : ValidatorKeys.of(target.deployment(), one -> maySign(one, now.set(), change)))
                 approved = approved.approve(now.chainId(), key);
@@ -183,50 +181,13 @@ public final class ValidatorsCommand implements Callable<Integer> {
                     .isPresent();
         }
 
-        /** A chain that stands cannot decide to take the change back. */
-        private void requireQuorumAfter(SeatChange change, Reported now, PrintWriter words) {
-            ValidatorSet after = change.applyTo(now.set());
-            Set<String> here = new HashSet<>();
-            for (JsonNode row : now.rows())
-                if (row.path("connected").asBoolean()) here.add(row.path("name").asText());
-            Optional<ValidatorSet.Member> before = now.set().find(change.name());
-            if (before.isEmpty() && isMember(change.name())) here.add(change.name());
-            if (power(after, here) < after.quorumPower() && !force) {
-                List<String> away = after.members().stream()
-                        .map(ValidatorSet.Member::name)
-                        .filter(name -> !here.contains(name))
-                        .toList();
-                throw new Failure(
-                        ExitCode.USAGE,
-                        "%s: the chain would stand, for a block would need power %d, and %d is in reach. Bring back %s first, or take the seat of one that is gone for good; --force does it all the same"
-                                .formatted(
-                                        change.words(),
-                                        after.quorumPower(),
-                                        power(after, here),
-                                        String.join(", ", away)));
-            }
-            boolean otherKey = before.isPresent()
-                    && change.seat()
-                            .filter(seat -> !seat.key().equals(before.get().key()))
-                            .isPresent();
-            if (otherKey && here.remove(change.name()) && power(after, here) < after.quorumPower())
+        private void requireQuorumAfter(SeatChange change, ValidatorSet before, PrintWriter words) {
+            ValidatorSet after = change.applyTo(before);
+            Voters voters = Voters.of(target.api());
+            if (!force) voters.requireQuorum(change.words(), before, after);
+            if (voters.waitFor(change.name(), before, after))
                 words.println(
                         "No block will be decided after this one until " + change.name() + " runs with its new key.");
-        }
-
-        private boolean isMember(String name) {
-            for (JsonNode member :
-                    target.api().get("/darm/status", Duration.ofSeconds(10)).path("members"))
-                if (member.path("name").asText().equals(name)
-                        && member.path("reachable").asBoolean()) return true;
-            return false;
-        }
-
-        private static long power(ValidatorSet validators, Set<String> of) {
-            return validators.members().stream()
-                    .filter(one -> of.contains(one.name()))
-                    .mapToLong(ValidatorSet.Member::power)
-                    .sum();
         }
 
         /** Validators, and the one that enters. */

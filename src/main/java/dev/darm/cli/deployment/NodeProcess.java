@@ -41,7 +41,7 @@ public record NodeProcess(String name, Program program, Path runFolder) {
                 .flatMap(process -> process.info().commandLine().stream())
                 .map(OF_A_NODE::matcher)
                 .filter(line ->
-                        line.find() && folder.equals(Path.of(line.group(2)).getParent()))
+                        line.find() && isSame(folder, Path.of(line.group(2)).resolveSibling("")))
                 .map(line -> new NodeProcess(
                         String.valueOf(Path.of(line.group(1)).getFileName()),
                         new Program.Node(Path.of(line.group(2)), ProcessLimits.NONE),
@@ -49,6 +49,14 @@ public record NodeProcess(String name, Program program, Path runFolder) {
                 .distinct()
                 .filter(node -> !node.processes().isEmpty())
                 .toList();
+    }
+
+    private static boolean isSame(Path folder, Path other) {
+        try {
+            return Files.isSameFile(folder, other);
+        } catch (IOException goneOrOfAnotherUser) {
+            return false;
+        }
     }
 
     /** Whether {@code other} was written after the node's process began. */

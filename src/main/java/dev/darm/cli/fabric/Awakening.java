@@ -8,6 +8,7 @@ import dev.darm.node.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The wait for one node to be awake, with a signal to its machine now and then as long as nothing answers there. */
@@ -91,15 +92,25 @@ final class Awakening {
 
     /** Returns when the node, which starts by itself, is ready. */
     void await() throws InterruptedException {
+        until(sight -> sight == Sight.READY);
+    }
+
+    /** Waits while the node starts; false where it falls silent instead, for its machine was about to go off. */
+    boolean comesByItself() throws InterruptedException {
+        return until(sight -> sight != Sight.STARTING) == Sight.READY;
+    }
+
+    private Sight until(Predicate<Sight> enough) throws InterruptedException {
         try (var _ = CommandSilence.waitingFor(node + " to be ready")) {
-            untilReady();
+            return lookUntil(enough);
         }
     }
 
-    private void untilReady() throws InterruptedException {
+    private Sight lookUntil(Predicate<Sight> enough) throws InterruptedException {
         long began = time.nanos();
         boolean told = false;
-        for (Sight sight = look.get(); sight != Sight.READY; sight = look.get()) {
+        Sight sight = look.get();
+        for (; !enough.test(sight); sight = look.get()) {
             if (!told && sight == Sight.STARTING) tell.accept(node + " answers, and starts");
             told |= sight == Sight.STARTING;
             if (time.nanos() - began > START.toNanos())
@@ -109,5 +120,6 @@ final class Awakening {
                                 .formatted(node, START.toMinutes()));
             time.pass(EVERY);
         }
+        return sight;
     }
 }

@@ -49,18 +49,25 @@ public final class SleepCommand extends OneNodeCommand {
                 NodeApi.JSON.createObjectNode().put("seconds", nap.duration().toSeconds()),
                 PATIENCE,
                 out);
-        awaitNap();
+        if (!isSeenToNap())
+            out.printf(
+                    "%s has left, and was not seen to fall asleep: its machine is off already, or its log says why.%n",
+                    node);
         out.printf("%s sleeps for %s. `./darm fabric wake %s` wakes it.%n", node, Moment.brief(nap.nanos()), node);
         return ExitCode.OK.code();
     }
 
     /** Until then a node that is to be woken seems awake, or gone. */
-    private void awaitNap() throws InterruptedException {
+    private boolean isSeenToNap() throws InterruptedException {
         NodeApi api = api();
         String address = target.address(node);
         long deadline = System.nanoTime() + FALLING_ASLEEP.toNanos();
         try (var _ = CommandSilence.waitingFor(node + " to fall asleep")) {
-            while (!api.isOk(address, "/nap") && System.nanoTime() < deadline) Thread.sleep(LOOK);
+            while (!api.isOk(address, "/nap")) {
+                if (System.nanoTime() - deadline > 0) return false;
+                Thread.sleep(LOOK);
+            }
+            return true;
         }
     }
 }

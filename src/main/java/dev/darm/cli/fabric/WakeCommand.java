@@ -46,9 +46,10 @@ public final class WakeCommand extends OneNodeCommand {
             out.println(node + " is awake already.");
             return ExitCode.OK.code();
         }
-        if (sight == Sight.STARTING || startsHere()) {
+        if (sight == Sight.SILENT && startsHere()) {
             awakening.await();
-        } else {
+        } else if (sight == Sight.SILENT
+                || !awakening(() -> lookAtMachine(api, address)).comesByItself()) {
             WakeAddress signal = signal(address);
             WakeMethod method = WakeMethods.ofThisMachine().of(signal, place(address));
             if (signal.isHarmless()) awakening.wake(method, signal.patience());
@@ -83,9 +84,9 @@ public final class WakeCommand extends OneNodeCommand {
         });
     }
 
-    /** The same as {@link #look}, but that a machine which answers at all is starting: no further cut of its power may hit it. */
+    /** The same as {@link #lookAndEndNap}, but that a machine which answers at all is starting: no further cut of its power may hit it. */
     private static Sight lookAtMachine(NodeApi api, String address) {
-        Sight seen = look(api, address);
+        Sight seen = lookAndEndNap(api, address);
         return seen == Sight.SILENT && isOn(address) ? Sight.STARTING : seen;
     }
 

@@ -28,7 +28,7 @@ final class Support {
                 ? "agreed on"
                 // so few were no quorum of today's heads
                 : 2 * entry.votes() <= heads
-                        ? "agreed by %d of the heads of then".formatted(entry.votes())
+                        ? "agreed by %d, a quorum at the time".formatted(entry.votes())
                         : "agreed by %d of %d".formatted(entry.votes(), Math.max(heads, entry.votes()));
         String who = ofAgents(entry.sources()).orElse(agreed);
         return switch (entry.standing()) {

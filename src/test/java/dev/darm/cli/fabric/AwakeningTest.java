@@ -68,6 +68,17 @@ class AwakeningTest {
     }
 
     @Test
+    void aMachineThatGoesOffWhileItIsWaitedForDoesNotComeByItself() throws InterruptedException {
+        assertThat(new Awakening("node-7", () -> nanos == 0 ? Sight.STARTING : Sight.SILENT, time, told::add)
+                        .comesByItself())
+                .isFalse();
+        nanos = 0;
+        assertThat(new Awakening("node-7", () -> nanos == 0 ? Sight.STARTING : Sight.READY, time, told::add)
+                        .comesByItself())
+                .isTrue();
+    }
+
+    @Test
     void aMachineThatDoesNotComeIsGivenUpWithTheReason() {
         needed = 9;
 
