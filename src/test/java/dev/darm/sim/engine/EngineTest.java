@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,12 @@ class EngineTest {
             new Engine(Engine.Options.of(1), (step, now, machine, kind, subject, detail, size) -> {});
     private final Machine machine = engine.machine("machine", new DeviceCosts(4, 0));
     private final List<String> ran = new ArrayList<>();
+
+    /** An open engine makes this thread its driver, also in later tests. */
+    @AfterEach
+    void closeTheEngine() {
+        engine.close();
+    }
 
     @Test
     void workThatWaitsForADeviceIsNotRunAgainBeforeItIsOver() {

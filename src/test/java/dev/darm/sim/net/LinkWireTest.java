@@ -11,6 +11,7 @@ import dev.darm.sim.seed.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,12 @@ class LinkWireTest {
                 heard.add(message + " lost at " + engine.now() / SECOND + " s");
             }
         });
+    }
+
+    /** An open engine makes this thread its driver, also in later tests. */
+    @AfterEach
+    void closeTheEngine() {
+        engine.close();
     }
 
     @Test
