@@ -127,13 +127,14 @@ final class AdapterFiles {
 
     /** The model of a base that nodes can run. */
     CompletionStage<Llama> model(BaseModel base, String holder) {
-        return get(base.file(), holder)
-                .thenCompose(bytes -> hands.compute(() -> {
-                    Declined.unless(
-                            BaseModel.of(ByteBuffer.wrap(bytes), base.file()).equals(base),
-                            "the file of the base describes it otherwise");
-                    return LlamaFile.read(ByteBuffer.wrap(bytes));
-                }));
+        return get(base.file(), holder).thenCompose(bytes -> hands.compute(() -> modelOf(base, bytes)));
+    }
+
+    static Llama modelOf(BaseModel base, byte[] bytes) {
+        Declined.unless(
+                BaseModel.of(ByteBuffer.wrap(bytes), base.file()).equals(base),
+                "the file of the base describes it otherwise");
+        return LlamaFile.read(ByteBuffer.wrap(bytes));
     }
 
     /** An adapter of {@code base}; empty for {@link Hash#ZERO}. */

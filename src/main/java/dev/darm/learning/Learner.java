@@ -46,6 +46,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actor of a node's learning: it follows the chain, keeps the files that the chain names, and answers other nodes. It writes files, so it needs a
@@ -316,17 +317,24 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         private final ActorRef<Runnable> bench;
         private final World world;
 
+        /** Started when it is first needed, which on most nodes is never. */
+        private @Nullable ActorRef<Runnable> promptBench;
+
         Hands(String self, World world) {
             this.self = self;
             this.world = world;
-            bench = getContext()
+            bench = bench("bench", "darm.learning.dispatcher");
+        }
+
+        private ActorRef<Runnable> bench(String name, String dispatcher) {
+            return getContext()
                     .spawn(
                             Behaviors.<Runnable>receiveMessage(work -> {
                                 work.run();
                                 return Behaviors.same();
                             }),
-                            "bench",
-                            DispatcherSelector.fromConfig("darm.learning.dispatcher"));
+                            name,
+                            DispatcherSelector.fromConfig(dispatcher));
         }
 
         /** The same stage, completed within this actor. */
@@ -343,6 +351,13 @@ public final class Learner extends AbstractBehavior<Learner.Command> {
         public <T> CompletionStage<T> compute(Supplier<T> work) {
             Executor executor = bench::tell;
             return here(CompletableFuture.supplyAsync(() -> world.workers().atLowestPriority(work), executor));
+        }
+
+        @Override
+        public <T> CompletionStage<T> computeAtOnce(Supplier<T> work) {
+            if (promptBench == null) promptBench = bench("prompt-bench", "darm.learning.prompt-dispatcher");
+            Executor executor = promptBench::tell;
+            return here(CompletableFuture.supplyAsync(work, executor));
         }
 
         @Override

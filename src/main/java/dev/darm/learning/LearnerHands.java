@@ -17,6 +17,9 @@ interface LearnerHands {
     /** Does arithmetic at the lowest priority, after what waits already. */
     <T> CompletionStage<T> compute(Supplier<T> work);
 
+    /** Does a little arithmetic that a person waits for: at the usual priority, and beside that of {@link #compute}. */
+    <T> CompletionStage<T> computeAtOnce(Supplier<T> work);
+
     CompletionStage<Boolean> after(Duration delay);
 
     /** The other nodes in reach, and this one. */

@@ -279,20 +279,27 @@ public final class NodeAdapters {
         });
     }
 
-    /** Runs the deployed model on a text. */
+    /** Runs the deployed model on a text, without waiting for a training or for an idle processor. */
     public CompletionStage<Trial> trial(String base, String text) {
         BaseModel of = runnable(orOnlyDeployed(base, this::isRunnable));
         Hash deployed = registry().deployed(of.file());
-        return room.files().model(of, "").thenCompose(model -> room.files()
-                .adapter(deployed, of, "")
-                .thenCompose(adapter -> room.hands().compute(() -> {
-                    Llama adapted = adapter.map(one -> model.with(one.lora())).orElse(model);
-                    return new Trial(
-                            adapter.isEmpty() ? "" : deployed.hex(),
-                            model.loss(List.of(text)),
-                            adapted.loss(List.of(text)),
-                            model.continuation(text),
-                            adapted.continuation(text));
-                })));
+        CompletionStage<Optional<byte[]>> adapter = deployed.equals(Hash.ZERO)
+                ? CompletableFuture.completedStage(Optional.empty())
+                : room.files().get(deployed, "").thenApply(Optional::of);
+        return adapter.thenCompose(file -> room.files().get(of.file(), "").thenCompose(model -> room.hands()
+                .computeAtOnce(() -> trial(of, model, file, text))));
+    }
+
+    private static Trial trial(BaseModel base, byte[] baseFile, Optional<byte[]> adapterFile, String text) {
+        Llama model = AdapterFiles.modelOf(base, baseFile);
+        Llama adapted = adapterFile
+                .map(file -> model.with(AdapterFiles.of(base, file).lora()))
+                .orElse(model);
+        return new Trial(
+                adapterFile.map(file -> Hash.of(file).hex()).orElse(""),
+                model.loss(List.of(text)),
+                adapted.loss(List.of(text)),
+                model.continuation(text),
+                adapted.continuation(text));
     }
 }

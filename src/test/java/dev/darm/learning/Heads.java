@@ -256,6 +256,11 @@ final class Heads {
         }
 
         @Override
+        public <T> CompletionStage<T> computeAtOnce(Supplier<T> work) {
+            return CompletableFuture.supplyAsync(work, Runnable::run);
+        }
+
+        @Override
         public CompletionStage<Boolean> after(Duration delay) {
             return later(timers, () -> {
                 aloneFor--;
