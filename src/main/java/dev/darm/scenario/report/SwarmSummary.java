@@ -12,7 +12,7 @@ import java.util.List;
  * @param end its agents at the last look
  * @param asked questions, of which {@code answered} got a text and {@code right} the right one
  * @param atFirst the share of right answers to the first twentieth of the questions, 0 to 1
- * @param atLast the same for the last fifth
+ * @param atLast the same for the last fifth of those that were asked, also where the run was stopped
  * @param satisfaction that share over time, in percent: of all questions, and by topic
  * @param numbers of agents, births and deaths over time
  * @param generation the mean over time

@@ -200,6 +200,8 @@ final class SwarmWatch {
 
     SwarmSummary summary() {
         Score all = score(ALL);
+        int reached = PARTS;
+        while (reached > 1 && all.asked[reached - 1] == 0) reached--;
         List<RunSummary.Series> satisfaction = new ArrayList<>();
         scores.forEach((topic, score) -> satisfaction.add(new RunSummary.Series(
                 topic,
@@ -214,7 +216,7 @@ final class SwarmWatch {
                 Arrays.stream(all.right).sum(),
                 latencyMs / Math.max(1, answered),
                 all.share(0, PARTS / 20),
-                all.share(PARTS - PARTS / 5, PARTS),
+                all.share(reached - Math.max(1, reached / 5), reached),
                 satisfaction,
                 List.of(
                         series("agents", one -> one.population().agents()),

@@ -9,6 +9,7 @@ import dev.darm.scenario.report.SwarmSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -55,6 +56,22 @@ class SwarmSimTest {
                 "duration = 2 m\nnodes = [{ count = %s, prefix = n, roles = [head, edge], device = pi-5 }]\nswarm { %s }\n%s"
                         .formatted(nodes, swarm, more));
         return Scenario.read(file, Path.of(""), Set.of());
+    }
+
+    @Test
+    void aRunThatEndsEarlyTellsOfTheLastFifthOfWhatWasAsked(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("club.md"), "The boathouse door is green. The rent is 90 euros.\n");
+        Files.writeString(
+                folder.resolve("quiz.jsonl"), "{\"question\": \"What is the rent?\", \"answer\": \"90 euros\"}\n");
+        String swarm =
+                "quiz = quiz.jsonl, questions = 200, from = 20 s, text = club.md, settings.start { agents = 20, steps = 5 }";
+
+        RunResult cut = Simulation.run(
+                scenario(folder, "1", swarm, ""), 1, RunOptions.quiet().until(Duration.ofSeconds(50)));
+
+        SwarmSummary half = Objects.requireNonNull(cut.summary().swarm());
+        assertThat(half.asked()).isBetween(20L, 150L);
+        assertThat(half.atLast()).isGreaterThan(0.9);
     }
 
     @Test
