@@ -70,6 +70,13 @@ final class SwarmLineageCommand extends SwarmSubcommand {
         return lines.toString();
     }
 
+    private static String legend(List<MullerPlot.Band> escaped) {
+        StringJoiner legend = new StringJoiner(" &nbsp; ");
+        for (MullerPlot.Band band : escaped)
+            legend.add("<span style=\"color: %s\">■</span>&nbsp;%s".formatted(band.colour(), band.lineage()));
+        return legend.toString();
+    }
+
     private static String page(JsonNode tree) {
         List<MullerPlot.Band> bands = new ArrayList<>();
         for (JsonNode band : tree.path("muller"))
@@ -85,6 +92,7 @@ final class SwarmLineageCommand extends SwarmSubcommand {
                 <h1>Lineages of a swarm</h1>
                 %s
                 <p>Time runs to the right, since the start of the node. The height of a band is the share of a lineage, drawn within its ancestor.</p>
-                <pre style="overflow: auto">%s</pre></body></html>""".formatted(new MullerPlot(bands).svg(), Markup.escape(text(tree)));
+                <p>%s</p>
+                <pre style="overflow: auto">%s</pre></body></html>""".formatted(new MullerPlot(bands).svg(), legend(bands), Markup.escape(text(tree)));
     }
 }

@@ -19,6 +19,11 @@ public record MullerPlot(List<Band> bands) {
     /** A clade that never had this share is drawn as a part of its ancestor. */
     private static final double LEAST_SHARE = 0.04;
 
+    private static final String AXES = """
+            <g fill="currentColor" font-size="16"><path d="M0 0V300H1000M-6 0H0M-6 150H0M-6 300H0" fill="none" stroke="currentColor"/>
+            <g text-anchor="end"><text x="-10" y="6">100 %</text><text x="-10" y="156">50 %</text><text x="-10" y="306">0 %</text>
+            <text x="1000" y="324">end</text></g><text y="324">start</text><text x="500" y="324" text-anchor="middle">time</text></g>""";
+
     /**
      * A lineage with all its descendants.
      *
@@ -101,14 +106,14 @@ public record MullerPlot(List<Band> bands) {
                 + "%)";
     }
 
-    /** The drawing, which takes the width of its page. */
+    /** The drawing with its axes, which takes the width of its page. */
     public String svg() {
         return bands.stream()
                 .map(band -> "<polygon fill=\"%s\" points=\"%s\"><title>%s</title></polygon>"
                         .formatted(band.colour(), band.points(), band.lineage()))
                 .collect(Collectors.joining(
                         "\n",
-                        "<svg viewBox=\"0 0 1000 300\" role=\"img\" aria-label=\"Shares of lineages over time\">",
-                        "</svg>"));
+                        "<svg viewBox=\"-70 -12 1080 345\" role=\"img\" aria-label=\"Shares of lineages over time\">",
+                        AXES + "</svg>"));
     }
 }
