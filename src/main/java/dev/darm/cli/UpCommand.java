@@ -140,10 +140,12 @@ final class UpCommand implements Callable<Integer> {
             out.printf(
                     "%s runs, and has no file any more: `./darm down %s --only %1$s` stops it.%n",
                     stray.name(), deployment.folder());
-        for (int i = 0; i < deployment.nodes().size(); i++) {
+        Path common = deployment.folder().resolve("deployment.conf");
+        List<NodeProcess> processes = deployment.processes();
+        for (int i = 0; i < processes.size(); i++) {
             NodeConfig node = deployment.nodes().get(i);
-            NodeProcess process = deployment.processes().get(i);
-            Stream.of(node.file(), deployment.folder().resolve("deployment.conf"), node.validatorFile())
+            NodeProcess process = processes.get(i);
+            Stream.of(node.file(), common, node.validatorFile())
                     .filter(file ->
                             process.startedBefore(file) && process.running().isPresent())
                     .findFirst()

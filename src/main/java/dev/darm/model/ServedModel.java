@@ -95,20 +95,26 @@ public final class ServedModel implements TextModel {
                         if (response == null) throw unanswered(failure, deadline);
                         return CompletableFuture.completedStage(read(response));
                     } catch (ModelFailed failed) {
-                        Optional<Duration> pause = pause(response);
-                        boolean again =
-                                pause.isPresent() ? pausesLeft > 0 : retriesLeft > 0 && mayPass(failed, response);
-                        if (!again
-                                || nanoTime.getAsLong()
-                                                + pause.orElse(Duration.ZERO).toNanos()
-                                        >= deadline) return CompletableFuture.<Completion>failedStage(failed);
-                        return pause.isEmpty()
-                                ? attempt(json, deadline, retriesLeft - 1, pausesLeft)
-                                : http.pause(pause.get())
-                                        .thenCompose(over -> attempt(json, deadline, retriesLeft, pausesLeft - 1));
+                        return again(json, deadline, retriesLeft, pausesLeft, response, failed);
                     }
                 })
                 .thenCompose(stage -> stage);
+    }
+
+    /** The next attempt after one that {@code failed}, or that failure where none is left. */
+    private CompletionStage<Completion> again(
+            String json,
+            long deadline,
+            int retriesLeft,
+            int pausesLeft,
+            HttpCaller.@Nullable Response response,
+            ModelFailed failed) {
+        Optional<Duration> pause = pause(response);
+        boolean allowed = pause.isPresent() ? pausesLeft > 0 : retriesLeft > 0 && mayPass(failed, response);
+        long begins = nanoTime.getAsLong() + pause.orElse(Duration.ZERO).toNanos();
+        if (!allowed || begins >= deadline) return CompletableFuture.failedStage(failed);
+        if (pause.isEmpty()) return attempt(json, deadline, retriesLeft - 1, pausesLeft);
+        return http.pause(pause.get()).thenCompose(_ -> attempt(json, deadline, retriesLeft, pausesLeft - 1));
     }
 
     /** Empty where the server has not said that it is busy. */

@@ -54,6 +54,16 @@ public record ChainTerms(Genesis genesis, Config all) implements ChangedRules {
                         + changed.stream().map(Key::toString).collect(Collectors.joining(", ")));
     }
 
+    /** Why the values of {@code wanted} for agreement are out of range, with the key and what is expected; empty when they are not. */
+    public Optional<String> outOfRange(RuleSections wanted) {
+        try {
+            ConsolidationSettings.of(darm(wanted));
+            return Optional.empty();
+        } catch (ConfigException | StartFailure e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
     @Override
     public Optional<String> lack(RuleSections changed) {
         for (Key key : changed.values().keySet())

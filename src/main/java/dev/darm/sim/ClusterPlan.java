@@ -266,7 +266,12 @@ public final class ClusterPlan {
         Jvm.require();
         if (nodes.isEmpty()) throw new IllegalStateException("a cluster without nodes");
         SimulatedCluster cluster = new SimulatedCluster(this);
-        for (Consumer<SimulatedCluster> listener : started) listener.accept(cluster);
+        try {
+            for (Consumer<SimulatedCluster> listener : started) listener.accept(cluster);
+        } catch (RuntimeException | Error e) {
+            cluster.close();
+            throw e;
+        }
         return cluster;
     }
 

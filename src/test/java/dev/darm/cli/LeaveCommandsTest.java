@@ -21,6 +21,19 @@ class LeaveCommandsTest {
     }
 
     @Test
+    void theHintsNameAFolderThatIsNotTheUsualOne() throws IOException {
+        try (CannedNode node = new CannedNode()) {
+            node.says("/darm/leave", 200, LEAVES).says("/nap", 200, "{}");
+            String folder = "cluster-configs/home-lab";
+
+            assertThat(node.darm("fabric", "sleep", "node-04", "-d", folder).out())
+                    .contains("`./darm fabric wake node-04 -d " + folder + "`");
+            assertThat(node.darm("fabric", "drain", "node-04", "-d", folder).out())
+                    .contains("`./darm up " + folder + "`", "darm@node-04`", "wake node-04 -d " + folder);
+        }
+    }
+
+    @Test
     void whoSendsLastCopiesAwayIsToldSo() throws IOException {
         try (CannedNode node = new CannedNode()) {
             node.says("/darm/leave", 200, LEAVES);

@@ -164,6 +164,16 @@ class GenesisRulesTest {
     }
 
     @Test
+    void aValueOutOfRangeIsToldFromARuleThatThisBuildLacks() {
+        ChainTerms terms = ChainTerms.of(genesis(Optional.empty()));
+
+        assertThat(terms.outOfRange(RuleSections.of(Map.of(GenesisRules.TAU, List.of("0.4")))))
+                .hasValueSatisfying(why -> assertThat(why).contains("tau-c", "more than 0.5"));
+        assertThat(terms.outOfRange(RuleSections.of(Map.of(GenesisRules.READER, List.of("99")))))
+                .isEmpty();
+    }
+
+    @Test
     void nodeFilesThatAskForDifferentRulesAreToldApart() throws IOException {
         NodeConfig first = config("");
         NodeConfig other = NodeConfig.load(Files.writeString(

@@ -136,15 +136,16 @@ public final class RulesCommand implements Callable<Integer> {
             PrintWriter words = spec.commandLine().getOut();
             ChainTerms terms = ChainTerms.of(now.genesis());
             terms.fixed(change.rules())
+                    .or(() -> terms.outOfRange(change.rules()))
                     .or(() -> terms.lack(change.rules()).map(lack -> "this build does not know " + lack))
                     .ifPresent(why -> {
                         throw new Failure(ExitCode.USAGE, "these can be no rules of the chain: " + why);
                     });
+            RuleSections then = terms.whole(Optional.of(change.rules()));
             words.printf(
                     "From height %d on (the chain is at %d): %s%n",
-                    change.from(), now.height(), words(now.last(), terms.whole(Optional.of(change.rules()))));
-            terms.whole(Optional.of(change.rules()))
-                    .find(INDEPENDENT)
+                    change.from(), now.height(), words(now.last(), then));
+            then.find(INDEPENDENT)
                     .filter(least -> !least.equals(List.of("1"))
                             && !now.last().find(INDEPENDENT).equals(Optional.of(least)))
                     .ifPresent(least -> words.println("Mind: what fewer than " + least.getFirst()

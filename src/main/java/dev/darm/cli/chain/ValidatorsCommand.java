@@ -129,7 +129,7 @@ public final class ValidatorsCommand implements Callable<Integer> {
 
         @Option(
                 names = "--force",
-                description = "Also where too few validators would be in reach afterwards, so that the chain stands.")
+                description = "Also where too few validators would vote afterwards, so that the chain stands.")
         boolean force;
 
         /** Carries out a change that nobody has approved yet, for the present term. */

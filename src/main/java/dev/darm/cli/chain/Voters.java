@@ -6,6 +6,7 @@ import dev.darm.cli.deployment.NodeApi;
 import dev.darm.ledger.LedgerStatus;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.node.ExitCode;
+import dev.darm.node.NodeSettings.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ record Voters(Set<String> inReach, Set<String> idle) {
     }
 
     private static boolean isHead(JsonNode member) {
-        for (JsonNode role : member.path("roles")) if (role.asText().equals("head")) return true;
+        for (JsonNode role : member.path("roles")) if (role.asText().equalsIgnoreCase(Role.HEAD.name())) return true;
         return false;
     }
 

@@ -44,6 +44,16 @@ public final class Target {
         return contacts;
     }
 
+    /** The folder as it follows {@code ./darm up} in a hint, with a space before it; empty for the usual one. */
+    public String asArgument() {
+        return Deployment.resolve(folder).equals(Deployment.resolve(Path.of(Deployment.DEFAULT))) ? "" : " " + folder;
+    }
+
+    /** The same as an option. */
+    public String asOption() {
+        return asArgument().isEmpty() ? "" : " -d" + asArgument();
+    }
+
     public List<NodeContact> nodesOfTheFolder() {
         return contacts().nodes();
     }

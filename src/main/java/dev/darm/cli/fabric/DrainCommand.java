@@ -31,8 +31,8 @@ public final class DrainCommand extends OneNodeCommand {
                 .orElse(0L);
         Farewell.await(api(), NodeApi.JSON.createObjectNode(), PATIENCE, out);
         out.printf(
-                "%s has left and stays away. `./darm up` or `systemctl start darm@%s` on its machine brings it back; if that is off, `./darm fabric wake %s`.%n",
-                node, node, node);
+                "%s has left and stays away. `./darm up%2$s` or `systemctl start darm@%1$s` on its machine brings it back; if that is off, `./darm fabric wake %1$s%3$s`.%n",
+                node, target.asArgument(), target.asOption());
         if (single > 0)
             out.printf(
                     "It had the only copy of %s: leave its data alone, and bring it back soon.%n",

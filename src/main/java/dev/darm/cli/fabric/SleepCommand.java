@@ -49,11 +49,13 @@ public final class SleepCommand extends OneNodeCommand {
                 NodeApi.JSON.createObjectNode().put("seconds", nap.duration().toSeconds()),
                 PATIENCE,
                 out);
-        if (!isSeenToNap())
+        String span = Moment.brief(nap.nanos());
+        if (isSeenToNap()) out.printf("%s sleeps for %s.", node, span);
+        else
             out.printf(
-                    "%s has left, and was not seen to fall asleep: its machine is off already, or its log says why.%n",
-                    node);
-        out.printf("%s sleeps for %s. `./darm fabric wake %s` wakes it.%n", node, Moment.brief(nap.nanos()), node);
+                    "%s has left for %s, and was not seen to fall asleep: its machine is off already, or its log says why.",
+                    node, span);
+        out.printf(" `./darm fabric wake %s%s` wakes it.%n", node, target.asOption());
         return ExitCode.OK.code();
     }
 

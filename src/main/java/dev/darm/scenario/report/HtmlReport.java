@@ -60,10 +60,8 @@ public final class HtmlReport {
             page.append("<p class=\"reason\">")
                     .append(Markup.escape(what.reason()))
                     .append("</p>\n");
-        for (String remark : what.remarks())
-            page.append("<p class=\"reason\">Mind: ")
-                    .append(Markup.escape(remark))
-                    .append("</p>\n");
+        for (String warning : what.warnings())
+            page.append("<p class=\"reason\">").append(Markup.escape(warning)).append("</p>\n");
         page.append("<dl>\n");
         fact(page, "Scenario", what.scenario());
         fact(page, "Seed", String.valueOf(what.seed()));

@@ -190,6 +190,11 @@ public record RunSummary(
             this(scenario, seed, version, commit, outcome, reason, config, traceHash, List.of());
         }
 
+        /** The remarks as a report shows them. */
+        List<String> warnings() {
+            return remarks.stream().map(remark -> "Mind: " + remark).toList();
+        }
+
         Run failed(String why) {
             return new Run(scenario, seed, version, commit, Outcome.FAILED, why, config, traceHash, remarks);
         }

@@ -16,8 +16,8 @@ public final class TerminalReport {
     /** Tables for people; the last line is {@code trace hash = <16 hexadecimal digits>}. */
     public static String text(RunSummary run) {
         StringBuilder text = new StringBuilder(Table.printable(title(run))).append('\n');
-        for (String remark : run.run().remarks())
-            text.append("Mind: ").append(Table.printable(remark)).append('\n');
+        for (String warning : run.run().warnings())
+            text.append(Table.printable(warning)).append('\n');
         text.append(cost(run)).append("\n\n");
         for (Table table : new SummaryTables(run, ROWS).brief())
             text.append(table.text()).append('\n');
