@@ -272,7 +272,8 @@ final class MemoryTools {
     /** Without what agents told for other projects and users than those of this one; what was told for none stays. */
     static ObjectNode seen(ObjectNode arguments, Speaker speaker) {
         if (arguments.has("project"))
-            Speaker.name(arguments.path("project").asText()).ifPresent(project -> arguments.put("project", project));
+            Speaker.nameOfProject(arguments.path("project").asText())
+                    .ifPresent(project -> arguments.put("project", project));
         else speaker.project().ifPresent(project -> arguments.put("for-project", project));
         speaker.asker().flatMap(Asker::user).ifPresent(user -> arguments.put("for-user", user));
         // a name that every language can give a parameter
@@ -286,7 +287,7 @@ final class MemoryTools {
         // a model's own name for the project would hide the word from its next search
         if (speaker.project().isPresent()) word.put("project", speaker.project().get());
         else if (arguments.has("project"))
-            Speaker.name(arguments.path("project").asText())
+            Speaker.nameOfProject(arguments.path("project").asText())
                     .ifPresentOrElse(project -> word.put("project", project), () -> word.remove("project"));
         return word;
     }
@@ -324,6 +325,11 @@ final class MemoryTools {
                     .thenApply(reply -> reply.status() == NOT_FOUND
                             ? ToolResult.failure(ToolText.WITHDRAWN_ALREADY)
                             : done(reply, none -> ToolText.withdrawn(found)));
+        boolean destroys = !reason.equals(REQUESTED) || !others.isEmpty() && !young;
+        if (destroys && !withdrawn && isOfAnotherUser(found, speaker))
+            return own.isEmpty()
+                    ? CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_ANOTHER_USER))
+                    : withdraw(own, found, false, speaker).thenApply(mine -> mine.noted(ToolText.OF_ANOTHER_USER));
         if (!others.isEmpty() && !young) return erase(found, reason, own, speaker);
 
         boolean forGood = !reason.equals(REQUESTED) && !young && !withdrawn;
@@ -340,6 +346,12 @@ final class MemoryTools {
                     .thenApply(erased ->
                             erased.failed() && !result.failed() ? result.noted(ToolText.STILL_READABLE) : erased);
         });
+    }
+
+    /** Whether the speaker works for a user, and the same words were told for another: they would be destroyed with these. */
+    private static boolean isOfAnotherUser(JsonNode found, Speaker speaker) {
+        Asker user = new Asker(Optional.empty(), speaker.agent().flatMap(AgentSource::user));
+        return !found.path("sources").findValuesAsText("uri").stream().allMatch(user::sees);
     }
 
     /** Whether {@code claim} is the id of what was found, or its very words. */

@@ -46,6 +46,11 @@ public record Speaker(
         return said.setAll(word);
     }
 
+    /** As {@link #name}, but "sdk-c++" and "sdk-c#" stay two: "sdk-cpp" and "sdk-csharp". */
+    static Optional<String> nameOfProject(String text) {
+        return name(text.replaceAll("(?<=\\p{L})\\+\\+", "pp").replaceAll("(?<=\\p{L})#(?!\\d)", "sharp"));
+    }
+
     /** {@code text} as a name: "Claude Code" is "Claude-Code"; empty when nothing of it can be in one. */
     public static Optional<String> name(String text) {
         String name = text.strip()

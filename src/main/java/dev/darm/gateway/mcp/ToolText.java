@@ -32,6 +32,9 @@ public final class ToolText {
 
     static final String OF_OTHERS = "This was told for another project or user only, and stays.";
 
+    static final String OF_ANOTHER_USER =
+            "Its text is not destroyed, for the same words were told for another user, whose they stay. Who runs the fleet can destroy them for all: `./darm forget`.";
+
     static final String IN_OWN_NAME =
             "Nothing was done: an agent speaks in its own name and for its own user, which its token or its settings name. Call this again without agent and user.";
 

@@ -119,6 +119,7 @@ public final class ExportedMemory {
 
     private final Optional<String> importer;
     private int passedOver;
+    private int ofOtherUsers;
 
     /** @param importer the agent whose word all of it becomes, for it may speak in no other name; empty for who has the node's own token */
     public ExportedMemory(Optional<String> importer) {
@@ -192,6 +193,11 @@ public final class ExportedMemory {
         return passedOver;
     }
 
+    /** The number of words that are left out because they were told for a user whose agent the importer is not: as its word they would be somebody else's, or everybody's. */
+    int ofOtherUsers() {
+        return ofOtherUsers;
+    }
+
     /** The number of claims that are left out because the importing fleet has given them up since. */
     public int givenUp() {
         return outdated.size();
@@ -205,7 +211,14 @@ public final class ExportedMemory {
     private void take(JsonNode entry) {
         if (importer.isPresent()) {
             Set<String> projects = new HashSet<>();
+            Optional<String> user = AgentSource.user(importer.get());
             for (JsonNode source : entry.path("sources")) {
+                Optional<String> toldFor =
+                        AgentSource.of(source.path("uri").asText()).flatMap(word -> AgentSource.user(word.agent()));
+                if (toldFor.isPresent() && !toldFor.equals(user)) {
+                    ofOtherUsers++;
+                    continue;
+                }
                 String project = AgentSource.of(source.path("uri").asText())
                         .map(AgentSource::project)
                         .orElse(AgentSource.NONE);

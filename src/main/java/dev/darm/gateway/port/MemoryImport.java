@@ -66,6 +66,10 @@ public final class MemoryImport {
             if (!memory.add(body.path("entries").get(at)))
                 throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
         MemoryImport work = new MemoryImport(port, remember);
+        if (memory.ofOtherUsers() > 0)
+            work.refused.add(
+                    "words that were told for other users (%d); an agent of their user can import them, and so can `./darm memory import`"
+                            .formatted(memory.ofOtherUsers()));
         return Source.from(memory.claims())
                 .mapAsync(1, ids -> port.provenance()
                         .standings(ids.stream().map(Hash::ofHex).toList()))

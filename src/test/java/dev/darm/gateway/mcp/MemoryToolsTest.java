@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.codec.Hash;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +18,7 @@ class MemoryToolsTest {
 
     private boolean withdrawn;
     private boolean quorum;
+    private List<String> tellers = List.of("ada");
 
     private CompletionStage<NodeCalls.Reply> node(String path) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
@@ -28,7 +30,8 @@ class MemoryToolsTest {
             body.put("height", 9);
         } else {
             body.put("id", ID).put("text", "The code is 7300.").put("standing", "HELD");
-            body.putArray("sources").addObject().put("uri", "agent:ada/-/-/1");
+            for (String teller : tellers)
+                body.withArrayProperty("sources").addObject().put("uri", "agent:" + teller + "/-/-/1");
         }
         return CompletableFuture.completedStage(new NodeCalls.Reply(200, body));
     }
@@ -38,9 +41,24 @@ class MemoryToolsTest {
                 .call(
                         "forget",
                         JsonNodeFactory.instance.objectNode().put("claim", ID).put("reason", "confidential"),
-                        new Speaker(Optional.of("ada"), Optional.empty(), Optional.empty(), Optional.empty()))
+                        new Speaker(
+                                Optional.of(tellers.getFirst()), Optional.empty(), Optional.empty(), Optional.empty()))
                 .toCompletableFuture()
                 .join();
+    }
+
+    @Test
+    void whatAnotherUserSaysTooIsWithdrawnForOneAndNotDestroyedForBoth() {
+        tellers = List.of("aide@fay", "aide@gus");
+        quorum = true;
+
+        assertThat(forget().text()).contains("Withdrawn", "another user").doesNotContain("Forgotten for good");
+    }
+
+    @Test
+    void projectsThatOnlyASignTellsApartStayTwo() {
+        assertThat(Speaker.nameOfProject("lib c++")).contains("lib-cpp");
+        assertThat(Speaker.nameOfProject("lib c#")).contains("lib-csharp");
     }
 
     @Test

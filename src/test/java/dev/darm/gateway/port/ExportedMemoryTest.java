@@ -72,6 +72,23 @@ class ExportedMemoryTest {
                 .isEqualTo(state);
     }
 
+    @ParameterizedTest
+    @CsvSource({"mover, 0", "aide@gus, 0", "aide@ida, 1"})
+    void anAgentImportsNoWordThatWasToldForAnotherUser(String importer, int taken) {
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", "a".repeat(64))
+                .put("text", "My bicycle is green.")
+                .put("standing", "HELD");
+        entry.putArray("sources").addObject().put("uri", "agent:helper@ida/-/-/2026-01-01-1");
+        ExportedMemory memory = new ExportedMemory(Optional.of(importer));
+
+        memory.add(entry);
+
+        assertThat(memory.words()).hasSize(taken);
+        assertThat(memory.ofOtherUsers()).isEqualTo(1 - taken);
+    }
+
     @Test
     void aDocumentThatTheFleetHoldsIsNotFedAgainUnderAnotherName() {
         String id = "a".repeat(64);
