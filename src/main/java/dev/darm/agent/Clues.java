@@ -516,7 +516,7 @@ final class Clues {
     boolean lacksNumber(int place) {
         Candidate candidate = candidates.get(place);
         Predicate<String> there = around(place);
-        if (isOfAnotherDay(candidate, there)) return true;
+        if (isOfAnotherDay(candidate, there) || Revision.isOnOtherNumbers(question, candidate)) return true;
         String rest = NamedDate.replaced(
                 question.text(),
                 date -> there.test(date.narrowestTerm())

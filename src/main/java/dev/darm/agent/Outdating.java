@@ -4,6 +4,7 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
+import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -126,6 +127,7 @@ public final class Outdating {
 
     /** Whether {@code later} gives another value for what {@code earlier} says, or tells of a change and shares a word with it. It errs towards yes. */
     public static boolean mayReplace(String later, String earlier) {
+        if (NumberedThings.differ(later, earlier)) return false;
         if (OneValue.replaces(later, earlier)) return true;
         List<String> before = Read.wordsOf(earlier);
         return (Change.in(later).isPresent() || Ending.mayEnd(later))
@@ -135,6 +137,7 @@ public final class Outdating {
 
     /** Whether {@code later} takes the place of {@code earlier}, where all that is known is that it was said after it. */
     public static boolean replaces(String later, String earlier) {
+        if (NumberedThings.differ(later, earlier)) return false;
         return Ending.ends(later, earlier)
                 || Change.outdates(later, earlier)
                 || differAtTheirEnd(later, earlier) && OneValue.replaces(later, earlier);

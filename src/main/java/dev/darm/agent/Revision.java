@@ -5,6 +5,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NamedDate;
+import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Subject;
@@ -225,6 +226,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static boolean follows(Candidate one, Candidate other) {
         if (one.postdated() || !Dissent.areForTheSame(one, other)) return false;
         String text = one.claim().text();
+        if (NumberedThings.differ(text, other.claim().text())) return false;
         String time = one.time();
         String otherTime = other.time();
         if (!Dissent.tellTheOrder(time, otherTime))
@@ -279,6 +281,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                         best.claim().text(), other.claim().text());
         for (String term : question.terms())
             if (!instead && one.contains(term) && !two.contains(term) && !place.contains(term)) return false;
+        if (isOnOtherNumbers(question, other)) return false;
         if (!fit.mayAnswer(other) || underAnotherTerm(question, best, other)) return false;
         if (STATE.matcher(other.claim().text()).find() && fit.kind(other) == Kinds.Finding.MISSING) return false;
         if (Change.outdates(best.claim().text(), other.claim().text())
@@ -304,6 +307,12 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         named.removeAll(Terms.searchable(best.claim().text()));
         named.removeAll(others);
         return !other.terms().containsAll(named);
+    }
+
+    /** Whether it is on shelf 25 where shelf 17 is asked for: a 17 in the date or time among its headings does not help. */
+    static boolean isOnOtherNumbers(Question question, Candidate claim) {
+        return NumberedThings.areOthers(
+                question.text(), claim.heading() + "\n" + claim.claim().text());
     }
 
     /** Whether {@code other} is worth showing beside {@code best}: a change may be noted anywhere. */
