@@ -62,7 +62,9 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
 
     /** A day without a year in such a sentence lies behind. */
     private static final Pattern PAST = Pattern.compile(
-            "\\b(?:(?:was|were|had|did|went|came|got|met|saw|paid|bought)|(?:I|[Ww]e|[Hh]e|[Ss]he|[Tt]hey) \\p{Ll}++(?<=[^e]ed))\\b");
+            "\\b(?:(?:was|were|had|did|went|came|got|met|saw|paid|bought)|(?:I|[Ww]e|[Hh]e|[Ss]he|[Tt]hey) \\p{Ll}++(?<=[^e]ed)"
+                    + "|(?<!\\b(?:is|are|be|being|gets?|stays?|remains?)(?: \\p{Ll}{1,12})? )(?<=\\p{L} )"
+                    + "(?:visited|failed|called|arrived|happened|crashed|died|phoned|started|ended|finished|stopped|returned|rained|snowed)(?= on ))\\b");
 
     /** … unless it tells of a plan. */
     private static final Pattern PLANNED = Pattern.compile(

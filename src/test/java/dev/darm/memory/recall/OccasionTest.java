@@ -53,6 +53,9 @@ class OccasionTest {
         Event: Bank; Date: 2 April 2027; Notes: Bring the letter of 9 March 2027. | 04-02
         Done: Return the drill by 9 April 2027             | ''
         Diary 2027-04-01 / Sport: steps: 900               | ''
+        Nina visited on Saturday.                          | ''
+        The backup failed on Tuesday.                      | ''
+        The pump is started on Tuesday.                    | 04-06
         I was at the tip on Monday.                        | ''
         The choir does not meet on Tuesdays.               | ''
         The shop is open from Monday to Friday.            | ''
