@@ -102,6 +102,11 @@ final class Fit {
 
     private static final Pattern TITLED = Pattern.compile("[^:./]{1,60}: \\p{Lu}[^:;]*$");
 
+    /** The sentences before the first question. */
+    private static final Pattern TOLD = Pattern.compile("[^?]*[.!] (?=\\p{Lu})");
+
+    private static final Pattern BLANK = Pattern.compile("(?<!\\w)_{4,}+(?!\\w)");
+
     private static final int TITLE_TERMS = 5;
 
     /** Words beyond the question's own that may stand between its terms without loss. */
@@ -160,12 +165,12 @@ final class Fit {
     }
 
     /**
-     * Whether a claim can be an answer at all: it is no question and no title, it does not say the plain when the question asks
+     * Whether a claim can be an answer at all: it is no question, no title and no blank of a form, it does not say the plain when the question asks
      * for the negated, and it says something that the question does not say already.
      */
     boolean mayAnswer(Candidate candidate) {
         String text = candidate.claim().text();
-        if (text.strip().endsWith("?") || TITLE.matcher(text.strip()).matches()) return false;
+        if (onlyAsks(text) || isLeftBlank(text) || TITLE.matcher(text.strip()).matches()) return false;
         if (negated
                 && !negated(Question.turning(text))
                 && !DENYING.matcher(text).find()
@@ -180,6 +185,25 @@ final class Fit {
                 || isOfItsRelease(candidate)
                 || kinds.isToldInSmallWords(text)
                 || saysMore(text);
+    }
+
+    /** Whether it ends with a question, and what it states before that has no more of the words that are asked for: a message may tell first, and ask then. */
+    private boolean onlyAsks(String text) {
+        if (!text.strip().endsWith("?")) return false;
+        Matcher told = TOLD.matcher(text);
+        return !told.lookingAt() || shared(told.group()) <= shared(text.substring(told.end()));
+    }
+
+    private long shared(String text) {
+        return informative(text).stream()
+                .distinct()
+                .filter(question.words()::containsKey)
+                .count();
+    }
+
+    /** Whether it is a line of a form that nobody has filled in, not even with a figure. */
+    private static boolean isLeftBlank(String text) {
+        return BLANK.matcher(text).find() && !Question.hasDigit(text);
     }
 
     /** Whether {@code term} of the question names no more than the kind of thing that {@code candidate} has. */

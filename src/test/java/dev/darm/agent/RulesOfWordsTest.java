@@ -74,6 +74,9 @@ class RulesOfWordsTest {
                     Does lamp 2 burn paraffin?            | The old lamp burns paraffin.            | 0.95 | false
                     Which variable sets the wick colours? | The variable WICK_COLOURS sets colours. | 0.6  | true
                     Which variable sets the wick colours? | A variable sets the wick colours.       | 0.95 | false
+                    Which lamp has Ivo bought?            | Ivo: I bought the lamp Vesta. Can anybody help? | 0.95 | true
+                    Which lamp should Ivo buy?            | Ivo: I need a light. Which lamp should I buy?   | 0.95 | false
+                    Where do the keys go?                 | Return the keys to __________ at night. | 0.95 | false
                     Where is the oil?                     | **Where the oil stands**                | 0.95 | false
                     Where is the oil?                     | **All oil stands in the shed behind the house, on the lowest shelf** | 0.6 | true
                     """)

@@ -71,8 +71,9 @@ final class ChatPassages {
             Pattern.compile(STAMP + "From\\s+([^:]{1,120}?)(?:\\s+[Tt]o\\s[^:]{1,120})?\\s?:((?:\\s.*)?)");
 
     /** Who came, left or is called otherwise now, and what somebody does: {@code *** marta has joined}. */
-    private static final Pattern EVENT =
-            Pattern.compile(STAMP + "(?:\\*{1,3}|-!-|-->|<--|--|==|[\u2190\u2192\u21D0\u21D2])\\s.*");
+    private static final Pattern EVENT = Pattern.compile(
+            STAMP
+                    + "(?:\\*{1,3}|-!-|-->|<--|--|==|[\u2190\u2192\u21D0\u21D2])\\s.*|=== \\S++ (?:is now known as|changed the topic|\\[\\S++] +has (?:joined|left)) .*");
 
     /** The line by which a log says that another day has begun: {@code --- Day changed Wed Dec 31 2025}. */
     private static final Pattern DAY_CHANGED = Pattern.compile(

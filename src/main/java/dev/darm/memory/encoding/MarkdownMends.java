@@ -9,6 +9,7 @@ final class MarkdownMends {
 
     /** Changes those of {@code lines} from the index {@code from} on. */
     static void apply(List<String> lines, int from) {
+        TableMends.apply(lines, from);
         CaptionsBelow.lift(lines, from);
         CrampedItems.part(lines, from);
         ShellSessions.mend(lines, from);

@@ -253,6 +253,7 @@ final class MarkdownPassages {
             return end;
         }
         List<String> heads = PassageBlocks.cells(names);
+        TableMends.prices(heads).ifPresent(prices -> add(prices, at));
         boolean pair = TableLines.isAPair(heads, lines.subList(at + 2, end));
         if (pair || TableLines.saysOnlyPairs(heads)) names = TableLines.blank(2);
         String head = names + "\n" + lines.get(at + 1);

@@ -67,6 +67,9 @@ final class PlainPassages {
     /** Those under which the reading is, the outermost first. */
     private final List<Definition> terms = new ArrayList<>();
 
+    /** The words that head the table that is being read; empty when there are none. */
+    private String caption = "";
+
     private final Captions captions;
     private final NoteDate date;
     private final boolean manual;
@@ -184,7 +187,8 @@ final class PlainPassages {
                 && !nextEntry(at, indent)
                 && !(BlockMarks.listMark(lines.get(at - 1)) > 0 && BlockMarks.labelsNextList(lines, at))
                 && !(unwrapped && saysAnother(at))
-                && !DrawnTable.begins(lines, at)) at++;
+                && !DrawnTable.begins(lines, at)
+                && !RuledTable.begins(lines, at)) at++;
         return at;
     }
 
@@ -214,6 +218,8 @@ final class PlainPassages {
     private int paragraph(int from) {
         if (DrawnTable.begins(lines, from))
             return table(from, DrawnTable.rows(lines, from), DrawnTable.end(lines, from));
+        Optional<RuledTable> ruled = RuledTable.at(lines, from);
+        if (ruled.isPresent()) return table(from, ruled.get());
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
         int indent = indent(lines.get(from));
         List<DrawnTable.Row> columns = manual ? SpacedTable.rows(lines, from) : List.of();
@@ -268,6 +274,18 @@ final class PlainPassages {
 
     private boolean leadsIn(int end) {
         return lines.get(end - 1).stripTrailing().endsWith(":");
+    }
+
+    /** The line above it heads its rows, where that is a title or leads it in. */
+    private int table(int from, RuledTable table) {
+        int above = BlockMarks.beforeBlank(lines, from);
+        boolean alone = above >= 0
+                && above < from
+                && (above == 0 || lines.get(above - 1).isBlank());
+        caption = alone && headingAt(above) == above ? Captions.before(lines.get(above)) : "";
+        table(from, table.apart(), table.end());
+        caption = "";
+        return table.end();
     }
 
     /** Each row is a passage, which starts two lines early for its head. */
@@ -393,6 +411,7 @@ final class PlainPassages {
                 && !isProse(at, end)
                 && !isEntry(at)
                 && !DrawnTable.begins(lines, at)
+                && !RuledTable.begins(lines, at)
                 && (!manual || SpacedTable.rows(lines, at).isEmpty());
     }
 
@@ -433,8 +452,9 @@ final class PlainPassages {
                 .replaceAll("$1$3\n$2");
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
-        captions.at(from).filter(caption -> !path.contains(caption)).ifPresent(path::add);
+        captions.at(from).filter(running -> !path.contains(running)).ifPresent(path::add);
         for (Definition one : terms) path.add(one.term());
+        if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
         NoteDate written = date.under(path);
         written.unlessIn(path).ifPresent(path::add);
         for (Pieces.Piece piece : Pieces.of(written.resolve(text), from + 1))

@@ -39,11 +39,16 @@ final class RestructuredText {
     /** Their text is part of the document. */
     private static final Set<String> SAYING = StopWords.words("""
             note tip hint important warning caution attention danger error seealso admonition versionadded versionchanged deprecated
-            topic sidebar rubric only container centered figure tabs glossary table""");
+            topic sidebar rubric only container centered figure tabs glossary table
+            list hlist tab-set grid grid-item card-carousel margin epigraph highlights pull-quote compound toggle""");
+
+    /** Of those, the ones whose argument is a file, a condition or a layout, and no text. */
+    private static final Set<String> LAYING_OUT = StopWords.words("figure only container table grid card-carousel");
 
     /** They name an option, a function, a tab or the like, and their text explains it. */
     private static final Set<String> NAMING = StopWords.words("""
-            option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown""");
+            option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown
+            card grid-item-card collapse""");
 
     /** Their text is code, which stays indented. */
     private static final Set<String> CODE = StopWords.words(
@@ -129,10 +134,9 @@ final class RestructuredText {
         int margin = directive.group(1).length();
         int end = end(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
-        boolean picture =
-                name.equals("figure") || name.equals("only") || name.equals("container") || name.equals("table");
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1));
-        String argument = (says && !picture || names) && directive.group(3) != null ? directive.group(3) : "";
+        String argument =
+                (says && !LAYING_OUT.contains(name) || names) && directive.group(3) != null ? directive.group(3) : "";
         if (SINCE.containsKey(name) && argument.matches("v?\\d.*")) {
             String[] words = argument.strip().split("\\s+", 2);
             boolean goesOn =

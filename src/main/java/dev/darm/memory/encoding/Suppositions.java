@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Items of a list that are sentences and yet assert nothing: the conditions below "Do not start the saw if:", what stands below a proposal, and the possible causes of a fault. Each gets a word before it
- * that says so, or "The guard is missing." would be a fact. What stands below "Never:" gets its words from {@link Denials}.
+ * that says so, or "The guard is missing." would be a fact. Those that hold in one case only get that case. What stands below "Never:" gets its words from {@link Denials}.
  */
 final class Suppositions {
 
@@ -31,6 +31,10 @@ final class Suppositions {
             "(?i)(?:\\b(?:this|that|it) (?:could|may|might) (?:mean|indicate)|\\b(?:could|may|might|can) be (?:caused by|due to|because))(?: either| that| one of the following)?:$"
                     + "|(?:^|\\. )(?:(?:the|some) )?(?:most )?(?:(?:possible|likely|common|typical) causes|possible reasons)(?: are| include)?:$");
 
+    /** A line in bold print that names the case in which its items hold: "If we are away". */
+    private static final Pattern CASE =
+            Pattern.compile("(\\*\\*|__)(?:If|Unless|Wenn|Falls|Si) [^*_.?!:]{3,76}:?\\1:?\\s*+");
+
     private Suppositions() {}
 
     /** Changes those of {@code lines} from the index {@code from} on. */
@@ -45,6 +49,7 @@ final class Suppositions {
             if (first == lines.size() || !isBelow(lines.get(first), line)) continue;
             Optional<String> label = label(words(line));
             if (label.isPresent()) before(label.get(), lines, items(lines, first));
+            else if (CASE.matcher(line).matches()) before(nameOfCase(line), lines, items(lines, first));
             else Denials.mark(lines, at, items(lines, first));
         }
     }
@@ -52,6 +57,10 @@ final class Suppositions {
     /** A line without its markup, and without the mark of an item. */
     static String words(String line) {
         return MarkdownInline.plain(line.substring(BlockMarks.listMark(line))).strip();
+    }
+
+    private static String nameOfCase(String line) {
+        return Texts.withoutClosing(words(line), ":, ");
     }
 
     private static boolean isBelow(String item, String line) {

@@ -19,6 +19,9 @@ final class UnclosedLines {
     private static final Pattern OPENING = Pattern.compile(
             "(?:The|This|These|There|We|It|You|They|He|She|Our|My|Your|If|When|Please|Can|Is|Are|Do|Does|What|Who|Where|How|Why|Der|Die|Das|Wir|Es) \\p{Ll}");
 
+    private static final Pattern ASKING = Pattern.compile(
+            "\\s++(?:Can|Could|Is|Are|Do|Does|Did|Should|Shall|Would|What|Who|Where|When|How|Why) [\\p{Ll}I][^.?]*+\\?");
+
     private UnclosedLines() {}
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
@@ -28,12 +31,29 @@ final class UnclosedLines {
         for (int at = from; at <= lines.size(); at++) {
             boolean code = !fence.isEmpty();
             if (at < lines.size()) fence = BlockMarks.fenceBehind(lines.get(at), fence);
+            if (at + 1 < lines.size() && !code && fence.isEmpty()) closeBeforeAQuestion(lines, at);
             if (at < lines.size() && !code && fence.isEmpty() && isText(lines.get(at))) continue;
             // a line of dashes below makes a heading of them
             if (at - begun > 1 && (at == lines.size() || BlockMarks.underline(lines.get(at)) == 0))
                 close(lines.subList(begun, at));
             begun = at + 1;
         }
+    }
+
+    /** Within an item: the question on the next line would take the statement with it. */
+    private static void closeBeforeAQuestion(List<String> lines, int at) {
+        String line = lines.get(at);
+        String next = lines.get(at + 1);
+        if (BlockMarks.listMark(line) == 0
+                || line.length() > LONGEST_LINE
+                || next.length() > LONGEST_LINE
+                || BlockMarks.indent(next) == 0
+                || !ASKING.matcher(next).lookingAt()) return;
+        String words = Suppositions.words(line);
+        if (isOpen(words)
+                && Assertion.states(
+                        words.substring(Sentences.of(words).getLast().from())))
+            lines.set(at, line.stripTrailing() + ".");
     }
 
     private static boolean isText(String line) {

@@ -35,7 +35,7 @@ class LostLinesTest {
                 .contains(
                         "[] Site: Northgate; Room: cellar; Price: 5",
                         "[] Site: Southbank; Room: cellar; Price: 9",
-                        "[] Room: Total; Price: 46");
+                        "[] Total: Price: 46");
     }
 
     @Test

@@ -1,0 +1,162 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tables in Markdown that its reader would lose or misread, put into the form that it knows: one that is all of a block of code, a {@link RuledTable}, one whose columns
+ * are numbered and have their names in the first row, and a total below the wrong head.
+ */
+final class TableMends {
+
+    /** The rules that the shells of MySQL and PostgreSQL draw. */
+    private static final Pattern DRAWN_RULE = Pattern.compile(" *+\\+?-++(?:\\+-++)++\\+? *+");
+
+    /** PostgreSQL's last line. */
+    private static final Pattern COUNT = Pattern.compile("\\(\\d{1,9} rows?\\) *+");
+
+    /** In such a fence a table shows how one is written. */
+    private static final Pattern MARKUP = Pattern.compile("(?i).{3,9}?(?:md|markdown|gfm|rst|org|gherkin|feature) *+");
+
+    private static final Pattern NAMING = Pattern.compile(
+            "(?iu)(?:\\p{L}++ )?(?:name|model|product|title|device|modell|produkt|nom|mod\u00E8le|nombre|modelo)");
+
+    private static final Pattern TOTAL = Pattern.compile("(?i)(?:grand |sub)?total:?|(?:sum|summe|gesamt):?");
+
+    /** "Pro ($10/mo)". */
+    private static final Pattern PRICED = Pattern.compile(
+            "(?i)(\\p{L}[^()]{0,40}?) ?\\((free|[^()]{0,12}(?:\\p{Sc} ?\\d|\\d ?(?:\\p{Sc}|EUR|USD|GBP|CHF))[^()]{0,30})\\)");
+
+    private TableMends() {}
+
+    /** Changes those of {@code lines} from the index {@code from} on, line for line. */
+    static void apply(List<String> lines, int from) {
+        int at = from;
+        while (at < lines.size()) {
+            Optional<String> fence = BlockMarks.fence(lines.get(at));
+            if (fence.isPresent()) {
+                int close = at + 1;
+                while (close < lines.size() && !lines.get(close).strip().startsWith(fence.get())) close++;
+                if (close == lines.size() || !unfence(lines.subList(at, close + 1))) at = close;
+                at++;
+                continue;
+            }
+            if (at == from || lines.get(at - 1).isBlank()) unrule(lines, at);
+            int end = at + 1;
+            if (isHead(lines, at)) {
+                while (end < lines.size() && lines.get(end).indexOf('|') >= 0) end++;
+                nameColumns(lines.subList(at, end));
+                placeTotal(lines.subList(at, end));
+            }
+            at = end;
+        }
+    }
+
+    private static boolean isHead(List<String> lines, int at) {
+        return at + 2 < lines.size() && lines.get(at).indexOf('|') >= 0 && BlockMarks.tableRule(lines.get(at + 1));
+    }
+
+    private static void unrule(List<String> lines, int at) {
+        if (BlockMarks.listMark(lines.get(at)) > 0 || BlockMarks.indent(lines.get(at)) >= MarkdownPassages.INSET)
+            return;
+        RuledTable.at(lines, at).ifPresent(table -> {
+            lines.set(at, "");
+            Collections.copy(lines.subList(table.head(), table.end()), table.markdown());
+        });
+    }
+
+    /** Takes the fences away where a table is all between them; what a command prints below that command stays an example. */
+    private static boolean unfence(List<String> block) {
+        if (BlockMarks.indent(block.getFirst()) > 0
+                || MARKUP.matcher(block.getFirst()).matches()) return false;
+        List<String> inside = new ArrayList<>(block.subList(1, block.size() - 1));
+        while (!inside.isEmpty()
+                && (inside.getLast().isBlank()
+                        || DRAWN_RULE.matcher(inside.getLast()).matches()
+                        || COUNT.matcher(inside.getLast()).matches())) inside.removeLast();
+        int head = 0;
+        while (head < inside.size()
+                && (inside.get(head).isBlank()
+                        || DRAWN_RULE.matcher(inside.get(head)).matches())) head++;
+        if (head + 2 >= inside.size()) return false;
+        Optional<RuledTable> ruled = RuledTable.at(inside, head).filter(table -> table.end() == inside.size());
+        List<String> table = ruled.isPresent() ? ruled.get().markdown() : withBars(inside.subList(head, inside.size()));
+        if (table.isEmpty() || table.stream().anyMatch(TableMends::beginsWithASecret)) return false;
+        Collections.fill(block, "");
+        Collections.copy(block.subList(1 + inside.size() - table.size(), block.size()), table);
+        return true;
+    }
+
+    /** As code it is not learned. */
+    private static boolean beginsWithASecret(String row) {
+        return PassageBlocks.cells(row).stream().limit(1).anyMatch(Secrets::isName);
+    }
+
+    /** The lines as a table in Markdown, where bars part each into as many cells; else none. */
+    private static List<String> withBars(List<String> lines) {
+        List<String> names = PassageBlocks.cells(lines.getFirst());
+        boolean table = names.size() > 1
+                && (BlockMarks.tableRule(lines.get(1))
+                        || DRAWN_RULE.matcher(lines.get(1)).matches())
+                && names.stream().noneMatch(Secrets::isName);
+        if (!table) return List.of();
+        List<String> written = new ArrayList<>(List.of(TableLines.row(names), TableLines.rule(names.size())));
+        for (String line : lines.subList(2, lines.size())) {
+            List<String> cells = PassageBlocks.cells(line);
+            if (line.indexOf('|') < 0 || cells.size() > names.size()) return List.of();
+            written.add(TableLines.row(cells));
+        }
+        return written;
+    }
+
+    private static List<String> plainCells(String row) {
+        return PassageBlocks.cells(MarkdownInline.plain(row));
+    }
+
+    /** Where the heads count from 1 and the first row tells what each is called, that row is the head. */
+    private static void nameColumns(List<String> table) {
+        if (table.size() < 4) return;
+        List<String> heads = plainCells(table.getFirst());
+        List<String> names = new ArrayList<>(plainCells(table.get(2)));
+        int first = heads.indexOf("1");
+        if (first < 1
+                || first + 1 == heads.size()
+                || names.size() != heads.size()
+                || !NAMING.matcher(names.getFirst()).matches()) return;
+        for (int at = first; at < heads.size(); at++)
+            if (!heads.get(at).equals(String.valueOf(at - first + 1))
+                    || names.get(at).isEmpty()) return;
+        names.set(0, "");
+        table.set(0, TableLines.row(names));
+        table.set(2, TableLines.blank(names.size()));
+    }
+
+    /** A last row with "Total" beside its figures is no "Quantity: Total": it becomes a line that gets its place. */
+    private static void placeTotal(List<String> table) {
+        if (table.size() < 4) return;
+        List<String> cells = new ArrayList<>(plainCells(table.getLast()));
+        int label = 0;
+        while (label < cells.size() && cells.get(label).isEmpty()) label++;
+        if (label == 0
+                || label == cells.size()
+                || !TOTAL.matcher(cells.get(label)).matches()) return;
+        String total = Texts.withoutClosing(cells.set(label, ""), ":");
+        String figures = TableLines.asItem(plainCells(table.getFirst()), cells);
+        if (!figures.isEmpty() && figures.indexOf('|') < 0)
+            table.set(table.size() - 1, total + ": " + figures.substring("- ".length()));
+    }
+
+    /** The prices that {@code heads} have in brackets, as a line of their own, for no row tells of them; empty where fewer than two have one. */
+    static Optional<String> prices(List<String> heads) {
+        List<String> prices = heads.stream()
+                .map(PRICED::matcher)
+                .filter(Matcher::matches)
+                .map(priced -> priced.group(1) + ": " + priced.group(2))
+                .toList();
+        return prices.size() < 2 ? Optional.empty() : Optional.of("Price: " + String.join("; ", prices));
+    }
+}
