@@ -146,9 +146,10 @@ public final class ClusterNode {
     private void main() {
         try {
             first.on(this);
-        } catch (RuntimeException e) {
-            throw e;
         } catch (Exception e) {
+            // reflection wraps what unwinds the stack behind System.exit
+            if (machine.isEnding()) return;
+            if (e instanceof RuntimeException unchecked) throw unchecked;
             throw new SimulationFailed(name() + " does not start: " + e, e);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
+import akka.actor.Address;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.typed.ActorSystem;
@@ -18,6 +19,8 @@ import akka.discovery.ServiceDiscovery.ResolvedTarget;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
+import akka.remote.artery.GracefulShutdownQuarantinedEvent;
+import akka.remote.artery.QuarantinedEvent;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.sim.engine.SimulationFailed;
@@ -264,6 +267,75 @@ class ProgramsTest {
     }
 
     @Test
+    void aMemberThatLeavesInOrderIsNoQuarantineAsOneThatIsDowned() {
+        List<Class<?>> heard = new ArrayList<>();
+        ClusterPlan plan = shops(5).program("n4", arguments -> {
+            var system = ActorSystem.create(Behaviors.empty(), "shop", settings("cluster"));
+            var ear = system.systemActorOf(
+                    Behaviors.receiveMessage(event -> {
+                        heard.add(event.getClass());
+                        return Behaviors.same();
+                    }),
+                    "ear",
+                    akka.actor.typed.Props.empty());
+            for (Class<?> event : List.of(QuarantinedEvent.class, GracefulShutdownQuarantinedEvent.class))
+                system.classicSystem().eventStream().subscribe(Adapter.toClassic(ear), event);
+        });
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.awaitMembers(4, Duration.ofSeconds(25)).stop("n2");
+            cluster.run(Duration.ofSeconds(30));
+            assertThat(heard).containsExactly(GracefulShutdownQuarantinedEvent.class);
+
+            cluster.crash("n3");
+            cluster.onNode("n1", system -> {
+                akka.cluster.Cluster.get(system).down(new Address("akka", system.name(), "n3", 7000));
+                return true;
+            });
+            cluster.run(Duration.ofSeconds(30));
+            assertThat(heard).endsWith(QuarantinedEvent.class);
+        }
+    }
+
+    @Test
+    void nothingIsSentBehindAnExitAndOneByReflectionFailsNoRun() {
+        List<Object> heard = new ArrayList<>();
+        Config remote =
+                ConfigFactory.parseString("akka.actor.provider = remote").withFallback(ConfigFactory.load());
+        ClusterPlan plan = SimulatedCluster.named("pair")
+                .lan()
+                .program(
+                        "n1",
+                        arguments -> ActorSystem.create(
+                                Behaviors.receiveMessage(word -> {
+                                    heard.add(word);
+                                    return Behaviors.same();
+                                }),
+                                "pair",
+                                remote))
+                .program("n2", arguments -> {
+                    var peer =
+                            akka.actor.ActorSystem.create("pair", remote).actorSelection("akka://pair@n1:25520/user");
+                    peer.tell("hello", akka.actor.ActorRef.noSender());
+                    Thread.sleep(3_000);
+                    try {
+                        ProgramsTest.class.getDeclaredMethod("quit").invoke(null);
+                    } finally {
+                        peer.tell("bye", akka.actor.ActorRef.noSender());
+                    }
+                });
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.run(Duration.ofSeconds(20));
+
+            assertThat(heard).containsExactly("hello");
+            assertThat(cluster.node("n2").running()).isFalse();
+        }
+    }
+
+    static void quit() {
+        System.exit(0);
+    }
+
+    @Test
     void eachMachineHasALocalhostOfItsOwnAndScalasPoolIsWorkOfTheMachine() {
         ClusterPlan plan = SimulatedCluster.named("web").lan();
         for (String node : List.of("n1", "n2"))
@@ -281,6 +353,10 @@ class ProgramsTest {
                         .thenApply(entity -> entity.getData().utf8String()));
                 assertThat(cluster.await(answer, MINUTE)).startsWith(node + " in darm-sim");
             }
+            CompletionStage<Integer> status = cluster.onNode("n1", system -> Http.get(system)
+                    .singleRequest(HttpRequest.GET("http://0.0.0.0:8080/"))
+                    .thenApply(response -> response.status().intValue()));
+            assertThat(cluster.await(status, MINUTE)).isEqualTo(200);
             String[] pool = new String[1];
             cluster.onNode("n1", system -> {
                 ExecutionContext.global()

@@ -12,6 +12,9 @@ final class Loop extends WorldThread {
 
     private static final long LONGEST_END_MILLIS = 1_000;
 
+    /** More waits than the finally blocks of one stack have. */
+    private static final int MOST_TIMES_GONE = 1_000;
+
     final Machine.Step step = new Machine.Step();
     boolean inStep;
 
@@ -19,6 +22,7 @@ final class Loop extends WorldThread {
     boolean unwinds;
 
     private volatile boolean ended;
+    private int timesGone;
     private final Engine engine;
 
     Loop(Engine engine, int number) {
@@ -83,6 +87,16 @@ final class Loop extends WorldThread {
         return ended;
     }
 
+    /** Throws {@link Gone}. A loop that catches everything and waits again would keep a processor busy for good: it sleeps instead. */
+    private RuntimeException gone() {
+        while (timesGone == MOST_TIMES_GONE) {
+            Thread.interrupted();
+            LockSupport.park(this);
+        }
+        timesGone++;
+        return Baton.unchecked(new Gone());
+    }
+
     /** Unwinds the stack of a step that nobody waits for any more; Scala's and Akka's handlers of failures let it through. */
     static final class Gone extends ControlThrowable {
         private static final long serialVersionUID = 1L;
@@ -115,7 +129,7 @@ final class Loop extends WorldThread {
         /** @throws Gone when the calling thread is {@linkplain Loop#end ended} */
         void awaitTurn() {
             while (holder != Thread.currentThread()) {
-                if (Thread.currentThread() instanceof Loop loop && loop.isEnded()) throw unchecked(new Gone());
+                if (Thread.currentThread() instanceof Loop loop && loop.isEnded()) throw loop.gone();
                 LockSupport.park(this);
             }
         }
@@ -124,7 +138,7 @@ final class Loop extends WorldThread {
         void awaitTurnIn(Object monitor) {
             boolean interrupted = false;
             while (holder != Thread.currentThread()) {
-                if (Thread.currentThread() instanceof Loop loop && loop.isEnded()) throw unchecked(new Gone());
+                if (Thread.currentThread() instanceof Loop loop && loop.isEnded()) throw loop.gone();
                 try {
                     // whoever has the baton then does not have the monitor, so nobody can notify this thread of its
                     // turn

@@ -74,6 +74,10 @@ public final class Machine {
     private long upBefore;
     private boolean alive;
     private boolean exited;
+
+    /** The incarnation whose process has been told to end. */
+    private int ending = -1;
+
     private boolean frozen;
     private Runnable atItsEnd = () -> {};
     private final Map<String, Object> belongings = new HashMap<>();
@@ -247,14 +251,19 @@ public final class Machine {
 
     /** Ends the node's process by itself, as {@code System.exit} does, when the current step is over: what it wrote is with the operating system. */
     public void end(int status) {
-        int ending = incarnation;
+        ending = incarnation;
         engine.at(engine.localNow(), () -> {
-            if (!runs(ending)) return;
+            if (!isEnding() || !runs(ending)) return;
             if (status != 0) engine.happened(this, EventKind.NODE, name, "exit", status);
             crash();
             exited = true;
             atItsEnd.run();
         });
+    }
+
+    /** Whether its process has been told to {@link #end}, and no other was started since. */
+    public boolean isEnding() {
+        return ending == incarnation;
     }
 
     /** Stops running steps until {@link #thaw}; timers come due meanwhile, as under a long garbage collection. */

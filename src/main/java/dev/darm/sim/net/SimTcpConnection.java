@@ -130,10 +130,10 @@ final class SimTcpConnection extends AbstractActor {
         this.commander = commander;
     }
 
-    /** The place that {@code address} means on {@code machine}: each has a localhost of its own. */
+    /** The place that {@code address} means on {@code machine}: each has a localhost of its own, at which one arrives who connects to all its addresses. */
     static String place(Machine machine, InetSocketAddress address) {
         String host = address.getHostString();
-        if (isLocal(host)) host = LOCAL + machine.name();
+        if (isLocal(host) || isAny(host)) host = LOCAL + machine.name();
         else if (host.startsWith("10.")) {
             Machine named = machine.engine().machine(host);
             if (named != null) host = named.name();

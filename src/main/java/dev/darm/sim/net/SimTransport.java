@@ -19,6 +19,7 @@ import akka.remote.RemoteActorRef;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.RemoteTransport;
 import akka.remote.UniqueAddress;
+import akka.remote.artery.GracefulShutdownQuarantinedEvent;
 import akka.remote.artery.QuarantinedEvent;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import akka.serialization.ByteBufferSerializer;
@@ -165,6 +166,8 @@ public final class SimTransport extends RemoteTransport {
 
     @Override
     public void send(Object message, @Nullable ActorRef sender, RemoteActorRef recipient) {
+        // a finally block that runs while its stack is unwound
+        if (machine.isEnding()) return;
         String place = destinations.of(recipient.path());
         TreeSet<Long> shut = quarantined.get(place);
         // a selection goes through, by which a new incarnation is found
@@ -410,9 +413,20 @@ public final class SimTransport extends RemoteTransport {
         Long which = (Long) remoteUid.get();
         if (!quarantined.computeIfAbsent(place, any -> new TreeSet<>()).add(which)) return;
         unsent.remove(place);
+        if (isHarmless(reason)) {
+            log.info("Association to [{}] having UID [{}] has been stopped: {}", remote, which, reason);
+            system().eventStream()
+                    .publish(new GracefulShutdownQuarantinedEvent(new UniqueAddress(remote, which), reason));
+            return;
+        }
         log.warning("Association to [{}] having UID [{}] is quarantined: {}", remote, which, reason);
         system().eventStream().publish(new QuarantinedEvent(new UniqueAddress(remote, which)));
         if (which.equals(known.get(place))) fabric.send(machine, place, notice(which), NOTHING, NOTHING);
+    }
+
+    /** Whether a member has left in order. The cluster tells that to Artery alone; any other transport has only its words for it. */
+    private static boolean isHarmless(String reason) {
+        return reason.startsWith("Cluster member removed") && !reason.endsWith("[Down]");
     }
 
     /** Where an address is: {@code host:port}. */
