@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Asking;
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.ReleaseNotes;
@@ -102,9 +103,6 @@ final class Fit {
 
     private static final Pattern TITLED = Pattern.compile("[^:./]{1,60}: \\p{Lu}[^:;]*$");
 
-    /** The sentences before the first question. */
-    private static final Pattern TOLD = Pattern.compile("[^?]*[.!] (?=\\p{Lu})");
-
     private static final Pattern BLANK = Pattern.compile("(?<!\\w)_{4,}+(?!\\w)");
 
     private static final int TITLE_TERMS = 5;
@@ -190,8 +188,8 @@ final class Fit {
     /** Whether it ends with a question, and what it states before that has no more of the words that are asked for: a message may tell first, and ask then. */
     private boolean onlyAsks(String text) {
         if (!text.strip().endsWith("?")) return false;
-        Matcher told = TOLD.matcher(text);
-        return !told.lookingAt() || shared(told.group()) <= shared(text.substring(told.end()));
+        Asking parts = Asking.of(text);
+        return shared(parts.told()) <= shared(parts.asked());
     }
 
     private long shared(String text) {

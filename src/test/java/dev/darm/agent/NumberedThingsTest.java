@@ -36,6 +36,12 @@ class NumberedThingsTest {
         Build 7 of Tern took 41 seconds.         | Build 8 of Tern took 43 seconds.         | true
         The backup of the host db1 starts at 2.  | The backup of the host db2 starts at 3.  | true
         Locker 3: spare cables                   | Locker 4: paint                          | true
+        Server 1 runs Debian.                    | Server 2 now runs Alpine.                | true
+        Room 12 is booked for the party.         | Room 14 is now booked for the party.     | false
+        Room 12 is booked.                       | Room 14 is booked, not room 12.          | false
+        Only Java 17 is supported.               | Only Java 21 is supported.               | false
+        Currently 40 people are invited.         | Currently 50 people are invited.         | false
+        The hall seats 80 invited guests.        | The hall seats 90 invited guests.        | false
         Server 1 has 8 disks.                    | Server 1 has 12 disks.                   | false
         The pool opens at 6 and closes at night. | The pool opens at 8 and closes at night. | false
         Tern uses port 80 and is public.         | Tern uses port 81 and is public.         | false

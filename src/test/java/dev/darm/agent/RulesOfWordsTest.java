@@ -76,6 +76,8 @@ class RulesOfWordsTest {
                     Which variable sets the wick colours? | A variable sets the wick colours.       | 0.95 | false
                     Which lamp has Ivo bought?            | Ivo: I bought the lamp Vesta. Can anybody help? | 0.95 | true
                     Which lamp should Ivo buy?            | Ivo: I need a light. Which lamp should I buy?   | 0.95 | false
+                    Who runs the dental clinic?           | Is the dental clinic run by Dr. Lee?    | 0.95 | false
+                    Who fixed ticket 12?                  | Orla fixed ticket ABC-12 and ticket 13. | 0.95 | true
                     Where do the keys go?                 | Return the keys to __________ at night. | 0.95 | false
                     Where is the oil?                     | **Where the oil stands**                | 0.95 | false
                     Where is the oil?                     | **All oil stands in the shed behind the house, on the lowest shelf** | 0.6 | true

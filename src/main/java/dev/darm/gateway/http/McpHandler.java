@@ -90,7 +90,7 @@ final class McpHandler {
         Optional<String> shown = GatewayRoutes.token(request);
         return new Speaker(
                 name,
-                query.get("project").flatMap(Speaker::name),
+                query.get("project").flatMap(Speaker::nameOfProject),
                 query.get("session").flatMap(Speaker::name).or(() -> session.map(McpSession::name)),
                 caller.rights().contains(Right.OPERATE)
                         ? shown.map(header -> asAgent(name.orElse("agent"), header))

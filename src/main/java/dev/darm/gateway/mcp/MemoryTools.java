@@ -326,7 +326,7 @@ final class MemoryTools {
                             ? ToolResult.failure(ToolText.WITHDRAWN_ALREADY)
                             : done(reply, none -> ToolText.withdrawn(found)));
         boolean destroys = !reason.equals(REQUESTED) || !others.isEmpty() && !young;
-        if (destroys && !withdrawn && isOfAnotherUser(found, speaker))
+        if (destroys && isOfAnotherUser(found, speaker))
             return own.isEmpty()
                     ? CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_ANOTHER_USER))
                     : withdraw(own, found, false, speaker).thenApply(mine -> mine.noted(ToolText.OF_ANOTHER_USER));

@@ -47,7 +47,7 @@ public record Speaker(
     }
 
     /** As {@link #name}, but "sdk-c++" and "sdk-c#" stay two: "sdk-cpp" and "sdk-csharp". */
-    static Optional<String> nameOfProject(String text) {
+    public static Optional<String> nameOfProject(String text) {
         return name(text.replaceAll("(?<=\\p{L})\\+\\+", "pp").replaceAll("(?<=\\p{L})#(?!\\d)", "sharp"));
     }
 

@@ -88,17 +88,6 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
                     + "|[Hh]oy|[Aa]yer|(?<!(?i:am|jeden|guten|der|den|tag|mittwoch) )morgen|(?<!(?i:la|una|cada|esta|esa) )ma\u00F1ana)"
                     + "|(?<!(?:[Tt]he|[Ee]very|[Ee]ach) )(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday)(?! of ))(?:'s)?+(?![\\p{L}\\p{N}'-]| ?\\()");
 
-    /** Each stands at its value, but for the article. */
-    private static final List<String> COUNTS =
-            List.of("a", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
-
-    /** "Arrives in three days" and "two weeks ago"; not a guess, nor a part of a larger number. */
-    private static final Pattern COUNTED = Pattern.compile(
-            "(?i)(?:\\b(?<ahead>arrives?|comes?|coming|starts?|begins?|expires?|due|leaves?|ends?|returns?|back|place) in "
-                    + "|(?<![\\p{L}\\d.,\u2013-])(?<!\\b(?:about|around|roughly|over|than|almost|nearly|or|to|of|twenty|thirty) ))"
-                    + "(?<count>\\d{1,2}|" + String.join("|", COUNTS)
-                    + ") (?<unit>(?-i:day|week))s?+(?<ago> ago)?+(?![\\p{L}'-]| ?\\(| or | and )");
-
     /** Each such word has one, or is "mañana". */
     private static final Literals OF_DAYS = Literals.of(
             "day", "tonight", "tomorrow", "heute", "gestern", "morgen", "demain", "aujourd", "hier", "ayer", "hoy");
@@ -184,22 +173,11 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
         if (day.isEmpty()) return text;
         String[] parts = text.split("```", -1);
         // every other part is code
-        for (int at = 0; at < parts.length; at += 2) parts[at] = resolveCounted(resolveProse(parts[at]));
+        for (int at = 0; at < parts.length; at += 2) {
+            String prose = resolveProse(parts[at]);
+            parts[at] = daily ? CountedDays.dated(prose, day.get()) : prose;
+        }
         return String.join("```", parts);
-    }
-
-    /** "The glue dries in two days" names no day, and "three days ago" in an essay none that is known. */
-    private String resolveCounted(String text) {
-        if (!daily || !text.contains("day") && !text.contains("week")) return text;
-        return COUNTED.matcher(text).replaceAll(found -> {
-            boolean ahead = found.group("ahead") != null;
-            if (ahead == (found.group("ago") != null)) return "$0";
-            String count = found.group("count").toLowerCase(Locale.ROOT);
-            int times =
-                    Character.isDigit(count.charAt(0)) ? Integer.parseInt(count) : Math.max(1, COUNTS.indexOf(count));
-            int days = times * (found.group("unit").equals("week") ? 7 : 1);
-            return "$0 (" + day.get().plusDays(ahead ? days : -days) + ")";
-        });
     }
 
     private String resolveProse(String text) {

@@ -16,12 +16,18 @@ public final class NumberedThings {
     private static final Pattern NUMBER = Pattern.compile("#?(?:\\p{L}{1,12}-?)?\\d{1,12}\\p{L}?(?:['\u2019]s)?:?");
     private static final Pattern PAST = Pattern.compile("\\p{L}{2,}ed");
 
+    /** "Seats 80", "currently 40". */
+    private static final Pattern VERB_OR_ADVERB = Pattern.compile("\\p{L}+[^sui]s|\\p{L}{3,}[^bp]ly");
+
     /** Of these one follows the other. */
     private static final Set<String> VERSIONS = StopWords.words("version release revision edition");
 
     /** Behind a number that tells which one has a part now. */
-    private static final Pattern HOLDS_A_PART = Pattern.compile(
-            "(?:is|are) (?:now )?(?:the|our|my|required|installed|used|recommended|current)\\b.*|now \\p{L}++ (?:the|our|my) .*|.* instead\\b.*");
+    private static final Pattern HOLDS_A_PART =
+            Pattern.compile("(?:is|are) (?:now )?(?:the|our|my|required|installed|used|recommended|current)\\b.*");
+
+    /** Words by which the same is said of another thing in the place of the first. */
+    private static final Set<String> REPLACING = StopWords.words("now instead not only");
 
     private static final Set<String> BEFORE_A_NOUN = StopWords.words("the a an our my of in on at for");
 
@@ -34,7 +40,19 @@ public final class NumberedThings {
         List<String> two = words(other);
         int same = 0;
         while (same < Math.min(one.size(), two.size()) && one.get(same).equals(two.get(same))) same++;
-        return same > 0 && isASubject(one.subList(0, same)) && isNumbered(one, same) && isNumbered(two, same);
+        return same > 0
+                && isASubject(one.subList(0, same))
+                && isNumbered(one, same)
+                && isNumbered(two, same)
+                && !takesThePlace(one, two, same)
+                && !takesThePlace(two, one, same);
+    }
+
+    /** "Room 14 is now booked for the party" of "Room 12 is booked for the party"; their numbers stand at {@code at}. */
+    private static boolean takesThePlace(List<String> later, List<String> earlier, int at) {
+        return later.stream().anyMatch(REPLACING::contains)
+                && later.containsAll(earlier.subList(at + 1, earlier.size()))
+                && !(later.contains("not") && !later.contains(earlier.get(at)));
     }
 
     /** Whether {@code question} names a thing by its number, and {@code text} has things of that kind, but only with other numbers. */
@@ -44,25 +62,35 @@ public final class NumberedThings {
                 NUMBERED.matcher(text.toLowerCase(Locale.ROOT)).results().toList();
         return NUMBERED.matcher(question.toLowerCase(Locale.ROOT))
                 .results()
-                .filter(asked -> !StopWords.isFunction(asked.group(1)))
+                .filter(asked -> isANoun(asked.group(1)))
                 .anyMatch(asked -> said.stream().anyMatch(one -> one.group(1).equals(asked.group(1)))
-                        && !Pattern.compile("(?<![\\d:-])0*" + Long.parseLong(asked.group(2)) + "(?![\\d]|[:-]\\d\\d)")
-                                .matcher(text)
-                                .find());
+                        && !has(text, Long.parseLong(asked.group(2))));
+    }
+
+    /** Whether {@code number} stands in {@code text}, and not within a date or a time. */
+    private static boolean has(String text, long number) {
+        return Pattern.compile("(?<!\\d[:-]?)0*" + number + "(?!\\d|[:-]\\d\\d)")
+                .matcher(text.replace(",", ""))
+                .find();
     }
 
     private static List<String> words(String text) {
-        return Texts.words(Texts.withoutClosing(text, ".! ").toLowerCase(Locale.ROOT));
+        return Texts.words(Texts.withoutClosing(text, ".! ").replace(", ", " ").toLowerCase(Locale.ROOT));
     }
 
     /** Whether they end with a noun, and have no verb behind the place that may stand before them. */
     private static boolean isASubject(List<String> words) {
         String noun = words.getLast();
-        if (!noun.chars().allMatch(Character::isLetter) || StopWords.isFunction(noun) || VERSIONS.contains(noun))
-            return false;
+        if (!isANoun(noun) || VERSIONS.contains(noun)) return false;
         for (int at = words.size() - 1; at > 0 && !words.get(at - 1).endsWith(":"); at--)
             if (isAVerb(words.get(at)) && !BEFORE_A_NOUN.contains(words.get(at - 1))) return false;
         return true;
+    }
+
+    private static boolean isANoun(String word) {
+        return word.chars().allMatch(Character::isLetter)
+                && !StopWords.isFunction(word)
+                && !VERB_OR_ADVERB.matcher(word).matches();
     }
 
     /** Whether a number stands at {@code at}, and something is said of it. */

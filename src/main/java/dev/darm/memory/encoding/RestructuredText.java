@@ -36,6 +36,9 @@ final class RestructuredText {
 
     private static final Pattern OPTION = Pattern.compile("\\s++:[\\w-]++:(?:\\s.*)?");
 
+    /** An item of Espressif's lists that holds for some chips only: {@code :esp32: - It has two cores.} */
+    private static final Pattern ITEM_OF_A_CASE = Pattern.compile("^(\\s*+):([^:`]{1,200}+):\\s++([-*]|#\\.|\\d\\.) ");
+
     /** Their text is part of the document. */
     private static final Set<String> SAYING = StopWords.words("""
             note tip hint important warning caution attention danger error seealso admonition versionadded versionchanged deprecated
@@ -146,6 +149,10 @@ final class RestructuredText {
         String first = CODE.contains(name) ? PlainPassages.BEFORE_CODE : argument;
         plain.add(first.isEmpty() ? "" : directive.group(1) + first);
         List<String> inside = lines.subList(plain.size(), end);
+        if (name.equals("list"))
+            inside = inside.stream()
+                    .map(line -> ITEM_OF_A_CASE.matcher(line).replaceFirst("$1$3 $2: "))
+                    .toList();
         if (says || names) {
             int inset = inside.stream()
                     .filter(line -> !line.isBlank())

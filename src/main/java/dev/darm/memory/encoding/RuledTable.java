@@ -83,11 +83,14 @@ record RuledTable(int head, List<String> names, List<List<String>> rows) {
         return !line.isBlank() && line.length() <= WIDEST && line.indexOf('\t') < 0;
     }
 
-    /** Whether it has no gap, and ends like a sentence or has a word that reaches from one column into the next. */
+    /** Whether it has no gap, and is running text or has a word that reaches from one column into the next. */
     private static boolean isProse(String line, List<Span> columns) {
-        return !line.strip().contains("  ")
-                && (Assertion.closed(line.strip())
-                        || WORD.matcher(line).results().anyMatch(word -> reaches(Span.of(word), columns) > 1));
+        String text = line.strip();
+        boolean running = Assertion.closed(text)
+                || BlockMarks.indent(line) <= columns.getFirst().from()
+                        && PlainPassages.isWords(text, columns.size() + 2);
+        return !text.contains("  ")
+                && (running || WORD.matcher(line).results().anyMatch(word -> reaches(Span.of(word), columns) > 1));
     }
 
     private static long reaches(Span words, List<Span> columns) {
@@ -99,8 +102,12 @@ record RuledTable(int head, List<String> names, List<List<String>> rows) {
     }
 
     private static List<String> cells(String line, List<Span> columns) {
+        List<MatchResult> runs = RUN_OF_WORDS.matcher(line).results().toList();
+        // a cell that is too long pushes the others aside
+        if (runs.size() == columns.size())
+            return new ArrayList<>(runs.stream().map(MatchResult::group).toList());
         List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
-        for (MatchResult run : RUN_OF_WORDS.matcher(line).results().toList()) {
+        for (MatchResult run : runs) {
             int column = -1;
             boolean several = reaches(Span.of(run), columns) > 1;
             for (MatchResult word :

@@ -63,9 +63,10 @@ final class Suppositions {
         return Texts.withoutClosing(words(line), ":, ");
     }
 
+    /** A line that goes on with an item leads nothing in but that item's own: else each such line of a long list would have all the rest looked at. */
     private static boolean isBelow(String item, String line) {
-        return BlockMarks.listMark(item) > 0
-                && (BlockMarks.listMark(line) == 0 || BlockMarks.indent(item) > BlockMarks.indent(line) + 1);
+        int further = BlockMarks.indent(item) - BlockMarks.indent(line);
+        return BlockMarks.listMark(item) > 0 && (BlockMarks.listMark(line) == 0 ? further > -2 : further > 1);
     }
 
     /** The word for the items below {@code lead}, in its language; empty where they assert what they say. */

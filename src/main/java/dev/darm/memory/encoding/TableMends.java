@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Tables in Markdown that its reader would lose or misread, put into the form that it knows: one that is all of a block of code, a {@link RuledTable}, one whose columns
@@ -21,6 +23,13 @@ final class TableMends {
 
     /** In such a fence a table shows how one is written. */
     private static final Pattern MARKUP = Pattern.compile("(?i).{3,9}?(?:md|markdown|gfm|rst|org|gherkin|feature) *+");
+
+    private static final Pattern EXAMPLE = Pattern.compile(
+            "(?i)\\b(?:examples?|sample|e\\.g|like|similar|outputs?|returns?|prints?|should|will|beispiel\\p{L}*+)\\b");
+
+    /** Heads below which anything may stand. */
+    private static final Pattern OF_SECRETS =
+            Pattern.compile("(?i)(?<!\\p{L})(?:values?|keys?|login|credentials?|pin|code|hash|pw|pass|psk)(?!\\p{L})");
 
     private static final Pattern NAMING = Pattern.compile(
             "(?iu)(?:\\p{L}++ )?(?:name|model|product|title|device|modell|produkt|nom|mod\u00E8le|nombre|modelo)");
@@ -41,7 +50,8 @@ final class TableMends {
             if (fence.isPresent()) {
                 int close = at + 1;
                 while (close < lines.size() && !lines.get(close).strip().startsWith(fence.get())) close++;
-                if (close == lines.size() || !unfence(lines.subList(at, close + 1))) at = close;
+                if (close == lines.size() || isAnExample(lines, at) || !unfence(lines.subList(at, close + 1)))
+                    at = close;
                 at++;
                 continue;
             }
@@ -85,15 +95,24 @@ final class TableMends {
         if (head + 2 >= inside.size()) return false;
         Optional<RuledTable> ruled = RuledTable.at(inside, head).filter(table -> table.end() == inside.size());
         List<String> table = ruled.isPresent() ? ruled.get().markdown() : withBars(inside.subList(head, inside.size()));
-        if (table.isEmpty() || table.stream().anyMatch(TableMends::beginsWithASecret)) return false;
+        if (table.isEmpty() || mayHoldASecret(table)) return false;
         Collections.fill(block, "");
         Collections.copy(block.subList(1 + inside.size() - table.size(), block.size()), table);
         return true;
     }
 
-    /** As code it is not learned. */
-    private static boolean beginsWithASecret(String row) {
-        return PassageBlocks.cells(row).stream().limit(1).anyMatch(Secrets::isName);
+    /** Whether the fence at {@code at} stands behind another, whose command prints it, or is announced as an example. */
+    private static boolean isAnExample(List<String> lines, int at) {
+        String above = lines.get(BlockMarks.beforeBlank(lines, at));
+        return at > 0
+                && (BlockMarks.fence(above).isPresent()
+                        || EXAMPLE.matcher(above).find());
+    }
+
+    /** Whether a password or key may stand in it, which as code is not learned. */
+    private static boolean mayHoldASecret(List<String> table) {
+        return table.stream().flatMap(row -> PassageBlocks.cells(row).stream()).anyMatch(Secrets::isName)
+                || PassageBlocks.cells(table.getFirst()).stream().anyMatch(OF_SECRETS.asPredicate());
     }
 
     /** The lines as a table in Markdown, where bars part each into as many cells; else none. */
@@ -101,8 +120,7 @@ final class TableMends {
         List<String> names = PassageBlocks.cells(lines.getFirst());
         boolean table = names.size() > 1
                 && (BlockMarks.tableRule(lines.get(1))
-                        || DRAWN_RULE.matcher(lines.get(1)).matches())
-                && names.stream().noneMatch(Secrets::isName);
+                        || DRAWN_RULE.matcher(lines.get(1)).matches());
         if (!table) return List.of();
         List<String> written = new ArrayList<>(List.of(TableLines.row(names), TableLines.rule(names.size())));
         for (String line : lines.subList(2, lines.size())) {
@@ -150,13 +168,17 @@ final class TableMends {
             table.set(table.size() - 1, total + ": " + figures.substring("- ".length()));
     }
 
-    /** The prices that {@code heads} have in brackets, as a line of their own, for no row tells of them; empty where fewer than two have one. */
+    /** The prices that {@code heads} have in brackets, as a line of their own, for no row tells of them; empty unless two differ. */
     static Optional<String> prices(List<String> heads) {
-        List<String> prices = heads.stream()
+        List<MatchResult> priced = heads.stream()
                 .map(PRICED::matcher)
                 .filter(Matcher::matches)
-                .map(priced -> priced.group(1) + ": " + priced.group(2))
+                .map(Matcher::toMatchResult)
                 .toList();
-        return prices.size() < 2 ? Optional.empty() : Optional.of("Price: " + String.join("; ", prices));
+        // the same amount in each is a unit
+        if (priced.stream().map(head -> head.group(2)).distinct().count() < 2) return Optional.empty();
+        return Optional.of(priced.stream()
+                .map(head -> head.group(1) + ": " + head.group(2))
+                .collect(Collectors.joining("; ", "Price: ", "")));
     }
 }

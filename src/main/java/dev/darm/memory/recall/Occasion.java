@@ -62,9 +62,14 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
 
     /** A day without a year in such a sentence lies behind. */
     private static final Pattern PAST = Pattern.compile(
-            "\\b(?:(?:was|were|had|did|went|came|got|met|saw|paid|bought)|(?:I|[Ww]e|[Hh]e|[Ss]he|[Tt]hey) \\p{Ll}++(?<=[^e]ed)"
-                    + "|(?<!\\b(?:is|are|be|being|gets?|stays?|remains?)(?: \\p{Ll}{1,12})? )(?<=\\p{L} )"
-                    + "(?:visited|failed|called|arrived|happened|crashed|died|phoned|started|ended|finished|stopped|returned|rained|snowed)(?= on ))\\b");
+            "\\b(?:(?:was|were|had|did|went|came|got|met|saw|paid|bought)|(?:I|[Ww]e|[Hh]e|[Ss]he|[Tt]hey) \\p{Ll}++(?<=[^e]ed))\\b");
+
+    /** So does one in "Nina visited on Saturday", where nothing in the sentence is of the present. */
+    private static final Pattern HAPPENED = Pattern.compile(
+            "\\p{L} (?:visited|failed|called|arrived|happened|crashed|died|phoned|started|ended|finished|stopped|returned|rained|snowed) on ");
+
+    private static final Pattern PRESENT =
+            Pattern.compile("(?i)\\b(?:is|are|be|being|gets?|have|has|needs?|wants?|must|should|and|but)\\b|;");
 
     /** … unless it tells of a plan. */
     private static final Pattern PLANNED = Pattern.compile(
@@ -173,7 +178,10 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
     }
 
     private static boolean isPast(String claim) {
-        return PAST.matcher(claim).find() && !PLANNED.matcher(claim).find();
+        boolean happened =
+                HAPPENED.matcher(claim).find() && !PRESENT.matcher(claim).find();
+        return (happened || PAST.matcher(claim).find())
+                && !PLANNED.matcher(claim).find();
     }
 
     /** A date without a year is the next such day after its note was written, or the last before; where the note has no date, that of any year. */

@@ -16,6 +16,14 @@ class CountedDaysTest {
         The permit expires in 2 weeks.          | 2026-03-18
         A week ago the kiln broke.              | 2026-02-25
         I fired it ten days ago.                | 2026-02-22
+        Each invoice is due in 30 days.         |
+        The trial ends in 14 days after signup. |
+        They come in 7 day packs.               |
+        It ends in two weeks, on 20 March.      |
+        It broke a week and two days ago.       |
+        It broke 1 1/2 weeks ago.               |
+        It broke ~3 weeks ago.                  |
+        Run `log --since 2 weeks ago` first.    |
         The glue dries in two days.             |
         The firing takes three days.            |
         It broke about two weeks ago.           |

@@ -57,6 +57,20 @@ class RuledTablesTest {
     }
 
     @Test
+    void aCellThatIsTooLongPushesTheOthersAside() {
+        assertThat(read("a.txt", "Name   Room  Phone\n-----  ----  -----\nBartholomew Jones  14  4412\n"))
+                .containsExactly("Name: Bartholomew Jones; Room: 14; Phone: 4412");
+    }
+
+    @Test
+    void anItemForSomeChipsNamesThem() {
+        assertThat(read(
+                        "a.rst",
+                        ".. list::\n\n    :big: - The chip has two cores.\n    :not big: - It has one core.\n"))
+                .containsExactly("big: The chip has two cores.", "not big: It has one core.");
+    }
+
+    @Test
     void aTitleWhoseWordsAreUnderlinedIsNoHead() {
         assertThat(read("a.txt", "Garden Rules\n------ -----\nEverybody closes the gate at night.\n"))
                 .singleElement()
@@ -81,6 +95,10 @@ class RuledTablesTest {
             strings = {
                 "```\n$ beds\nbed | crop | rows\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
                 "```markdown\nbed | crop | rows\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
+                "For example:\n\n```\nbed | crop | rows\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
+                "```sql\nSELECT 1\n```\n```\nbed | crop | rows\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
+                "```\nbed | crop | PIN\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
+                "```\nbed | crop | rows\n--- | --- | ---\nA | beans | 4\nB | db_password | 2\n```",
                 "```\nbed | crop | password\n--- | --- | ---\nA | beans | 4\nB | leeks | 2\n```",
                 "```\nbed | crop | rows\n--- | --- | ---\npassword | beans | 4\nB | leeks | 2\n```"
             })

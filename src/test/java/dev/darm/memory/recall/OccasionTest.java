@@ -55,6 +55,7 @@ class OccasionTest {
         Diary 2027-04-01 / Sport: steps: 900               | ''
         Nina visited on Saturday.                          | ''
         The backup failed on Tuesday.                      | ''
+        Get the painting finished on Saturday.             | 04-03
         The pump is started on Tuesday.                    | 04-06
         I was at the tip on Monday.                        | ''
         The choir does not meet on Tuesdays.               | ''
