@@ -175,7 +175,7 @@ final class Fit {
                 && !asksForACauseOrACure()
                 && !(negatesInPassing() && isVouchedFor(candidate))) return false;
         if (yesOrNo) return true;
-        if (tellsOnlyOfTheRole(text)) return false;
+        if (tellsOnlyOfTheRole(text) || ContactDetails.areLacking(question.text(), text)) return false;
         // "old" is no term, so all on that name would answer
         if (kinds.asksHowOld() && kind(text) == Kinds.Finding.MISSING && !isVouchedFor(candidate)) return false;
         return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.encoding.Change;
+import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.Terms;
 import java.util.Collections;
 import java.util.List;
@@ -141,7 +142,8 @@ final class OneValue {
 
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
-        return replacesPlainly(Change.unlabelled(later), Change.unlabelled(earlier));
+        return Ending.nameTwoHolders(later, earlier)
+                || replacesPlainly(Change.unlabelled(later), Change.unlabelled(earlier));
     }
 
     private static boolean replacesPlainly(String later, String earlier) {

@@ -43,6 +43,13 @@ class OutdatingTest {
         agent.learn("bolt.md", "---\ntitle: Invoice Bolt\ndate: 2026-04-01\n---\nThe total is 340 euros.\n");
         agent.learn("q2.md", "---\ndate: 2026-02-01\n---\nThe well of station Q200 in the valley gives 300 litres.\n");
         agent.learn("q3.md", "---\ndate: 2026-01-01\n---\nThe well of station Q300 in the valley gives 400 litres.\n");
+        for (String held : List.of("April 3, 2017|Ben Ott", "May 6, 2024|Eva Lund")) {
+            String[] parts = held.split("\\|");
+            agent.learn(
+                    parts[1] + ".md",
+                    "# Minutes of the meeting on %s\n\n| Name | Town | Position |\n|-|-|-|\n| %s | Emden | Treasurer |\n"
+                            .formatted(parts[0], parts[1]));
+        }
         agent.learn("town.txt", "The pool opens at 6.\n");
         agent.learn("pool.txt", "The pool opens at 8.\n");
     }
@@ -62,6 +69,11 @@ class OutdatingTest {
                         .map(newer -> find.claim().claim().text() + " → "
                                 + newer.claim().text()))
                 .toList();
+    }
+
+    @Test
+    void laterMinutesTellWhoHasAnOfficeNow() throws IOException {
+        assertThat(marks("Who is the treasurer?")).singleElement().asString().matches(".*Ben Ott.*→.*Eva Lund.*");
     }
 
     @Test

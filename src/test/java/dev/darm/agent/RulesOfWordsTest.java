@@ -78,6 +78,10 @@ class RulesOfWordsTest {
                     Which lamp should Ivo buy?            | Ivo: I need a light. Which lamp should I buy?   | 0.95 | false
                     Who runs the dental clinic?           | Is the dental clinic run by Dr. Lee?    | 0.95 | false
                     Who fixed ticket 12?                  | Orla fixed ticket ABC-12 and ticket 13. | 0.95 | true
+                    What is Joe's phone number?           | Name: Joe; Call Sign: K1JP              | 0.95 | false
+                    What is Joe's phone number?           | Joe is at 555 0142 by day.              | 0.95 | true
+                    What is the email address of Joe?     | Name: Joe; Call Sign: K1JP              | 0.95 | false
+                    What is the IP of basalt?             | basalt gets its own by DHCP.            | 0.95 | true
                     Where do the keys go?                 | Return the keys to __________ at night. | 0.95 | false
                     Where is the oil?                     | **Where the oil stands**                | 0.95 | false
                     Where is the oil?                     | **All oil stands in the shed behind the house, on the lowest shelf** | 0.6 | true

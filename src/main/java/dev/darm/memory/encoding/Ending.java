@@ -230,4 +230,9 @@ public final class Ending {
                 .replaceAll(" ")
                 .strip();
     }
+
+    /** Whether two rows, as minutes list who was present, name two holders of one office: then the later has ended the term of the other. */
+    public static boolean nameTwoHolders(String row, String other) {
+        return Offices.areOfOneInRows(row, other);
+    }
 }

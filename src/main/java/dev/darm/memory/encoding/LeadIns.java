@@ -37,6 +37,9 @@ final class LeadIns {
     private static final int LONGEST_LABEL = 4;
     private static final int LONGEST_VALUE = 160;
 
+    private static final Pattern WORDING = Pattern.compile(
+            "(?i)(?:old|new|before|after|previous|current|proposed|alt|neu|bisher)(?: (?:text|wording|version|rule))?");
+
     private LeadIns() {}
 
     /**
@@ -80,6 +83,12 @@ final class LeadIns {
                         && !POINTS.matcher(words).find()
                 ? words
                 : "";
+    }
+
+    /** Whether {@code label} stands before {@code paragraph}: that is its value, or a wording of which the label tells whether it holds. */
+    static boolean labels(String label, String paragraph) {
+        return isValue(paragraph)
+                || WORDING.matcher(label).matches() && Assertion.closed(paragraph.strip()) && !isCode(paragraph);
     }
 
     /** Whether a paragraph is what a {@link #label} names: one short line that says nothing alone. */

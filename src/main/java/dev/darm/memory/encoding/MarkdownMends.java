@@ -11,6 +11,7 @@ final class MarkdownMends {
     static void apply(List<String> lines, int from) {
         TableMends.apply(lines, from);
         CaptionsBelow.lift(lines, from);
+        IndentedNotes.mark(lines, from);
         CrampedItems.part(lines, from);
         ShellSessions.mend(lines, from);
         TermEntries.mark(lines, from);

@@ -478,7 +478,7 @@ final class MarkdownPassages {
         }
         // the line before a log often is a tag
         if (chat(at, end) || end > at + 1 && cleaned(at, at + 1).isBlank() && chat(at + 1, end)) return end;
-        if (!label.isEmpty() && !LeadIns.isValue(cleaned(at, end))) label = "";
+        if (!label.isEmpty() && !LeadIns.labels(label, cleaned(at, end))) label = "";
         if (leadsIn(at, end)) leadIn = Optional.of(new LeadIn(at, end));
         else
             add(label.isEmpty() ? prose(at, end) : label + ": " + prose(at, end).strip(), at);

@@ -47,6 +47,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
                     + "|(?<first>\\p{L}{3,10})\\.?\\s+(?<second>\\d{1,2})(?:st|nd|rd|th)?,?\\s+)(?<year>\\d{4})(?!\\d)",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
+    /** Minutes are of the day of their meeting. */
+    private static final Pattern MINUTES =
+            Pattern.compile("(?i).{0,60}\\b(?:minutes|protokoll)\\b.{0,80} (?:on|for|am)");
+
     /** The line of a letter that has its date: "Husum, 2 October 2026". */
     private static final Pattern DATELINE =
             Pattern.compile("(?:[^.!?:|]{1,60},\\s+)?(?:le\\s+|den\\s+)?[\\p{L}\\d., ]{8,25}\\d");
@@ -159,7 +163,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             int month = 1;
             while (month <= MONTHS.size() && !MONTHS.get(month - 1).contains(name)) month++;
             if (month > MONTHS.size()) continue;
-            if (found.isPresent() || date.group("other") != null) return Optional.empty();
+            boolean ofSomethingElse = date.group("other") != null
+                    && !MINUTES.matcher(text.substring(0, date.end("other"))).matches();
+            if (found.isPresent() || ofSomethingElse) return Optional.empty();
             int day = Integer.parseInt(date.group(dayFirst ? "day" : "second"));
             YearMonth of = YearMonth.of(Integer.parseInt(date.group("year")), month);
             if (of.getYear() < 1900 || of.getYear() > 2200 || !of.isValidDay(day)) return Optional.empty();

@@ -45,6 +45,7 @@ record NoteFacts(
     private static final Pattern OF_A_BLOCK = Pattern.compile("[a-z_][\\w-]{0,58}(?::| =)(?:\\s|$)|\\s*+- |\\s+\\S");
     private static final Pattern ANY_FIELD = Pattern.compile("\\s*+[^\\s:=]++(?: [^\\s:=]++){0,2} ?[:=]");
     private static final Pattern BLOCK = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}): [>|][+-]?\\s*+");
+    private static final Pattern COMMENTED = Pattern.compile("(\"[^\"]*+\"|'[^']*+'|(?![\"']).*?)(?:^| ++)# ");
     private static final int LONGEST_FIELD = 1000;
 
     /** To another note, by the words that it shows. */
@@ -124,7 +125,7 @@ record NoteFacts(
             Matcher field = FIELD.matcher(line);
             if (!field.matches()) continue;
             String key = field.group(1).strip().toLowerCase(Locale.ROOT);
-            String value = plain(field.group(2));
+            String value = plain(withoutComment(field.group(2)));
             if (value.isBlank()) continue;
             if (key.equals("title")) title = Optional.of(value);
             // those of Hugo are addresses
@@ -136,6 +137,12 @@ record NoteFacts(
                     && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
         }
         return new NoteFacts(title, date, fields, closing + 1, lines.size());
+    }
+
+    /** As YAML and TOML have it, but "#red" is a tag. */
+    private static String withoutComment(String value) {
+        Matcher commented = COMMENTED.matcher(value);
+        return commented.lookingAt() ? commented.group(1) : value;
     }
 
     /** The plain items of the list below the key at {@code at}, by the index of their line; none where that has no such list. */

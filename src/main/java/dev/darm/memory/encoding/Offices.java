@@ -60,6 +60,9 @@ final class Offices {
     private static final Pattern OF_ONE = Pattern.compile(
             "(?:.* )?(?:president|chair(?:man|woman|person)?|treasurer|secretary|webmaster|captain|coach|manager|officer|lead|leader|coordinator|editor|head|ceo|cto|cfo)");
 
+    private static final Pattern IN_A_ROW = Pattern.compile(
+            "(?i)\\bName: (?<name>[^;]{1,60}+);.{0,200}? (?:position|role|office): (?<role>president|chair|treasurer|secretary|webmaster)(?:;|$)");
+
     private static final Pattern NOT_YET = Pattern.compile("\\b(?:[Ii]f|[Uu]nless|not|would|might|may)\\b");
 
     private record Office(List<String> name, String role, Optional<String> body) {
@@ -123,6 +126,16 @@ final class Offices {
                 && Office.in(later, TAKES)
                         .flatMap(taken -> Office.in(earlier, HOLDS).filter(taken::follows))
                         .isPresent();
+    }
+
+    /** Whether two rows of tables give an office that a club has once to two people. */
+    static boolean areOfOneInRows(String row, String other) {
+        Matcher one = IN_A_ROW.matcher(row);
+        Matcher two = IN_A_ROW.matcher(other);
+        return one.find()
+                && two.find()
+                && one.group("role").equalsIgnoreCase(two.group("role"))
+                && !one.group("name").equals(two.group("name"));
     }
 
     private static List<Pattern> all(String... ways) {

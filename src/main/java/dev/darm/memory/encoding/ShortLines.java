@@ -11,6 +11,13 @@ import java.util.regex.Pattern;
  */
 final class ShortLines {
 
+    /** "**Device**: Futro S740". */
+    private static final Pattern BOLD_FIELD = Pattern.compile("\\*\\*\\p{L}[^*:]{1,40}(?:\\*\\*:|:\\*\\*) ++\\S");
+
+    /** "70cm - AB1CD - 439.100 MHz", "Printer - 10.0.0.7": nothing below it repeats the value. */
+    private static final Pattern WITH_A_VALUE = Pattern.compile(
+            "[^?]{2,80} [-\u2013\u2014] (?:\\d[\\d.,]*+ ?(?:[kMG]Hz|[MGT]B|k?W|V|kg)|\\d{1,3}(?:\\.\\d{1,3}){3})");
+
     private static final int MOST_WORDS = 8;
     private static final int MOST_WORDS_OF_A_NAME = 4;
 
@@ -267,6 +274,7 @@ final class ShortLines {
                         .filter(other -> other.level() <= heading.level())
                         .isPresent();
         String text = heading.text();
+        if (empty && heading.level() > 1 && BOLD_FIELD.matcher(text).lookingAt()) return true;
         boolean figure = Assertion.digit(text)
                 && (Character.isLetter(text.charAt(0)) || TIME.matcher(text).find());
         return empty
@@ -277,7 +285,7 @@ final class ShortLines {
                 && Assertion.states(text);
     }
 
-    /** The words that a heading says itself, besides heading others: "Dogs are not allowed in the workshop.", or the day of a version in a changelog. */
+    /** The words that a heading says itself, besides heading others: "Dogs are not allowed in the workshop.", a thing with its value, or the day of a version in a changelog. */
     static Optional<String> saidBy(BlockMarks.Heading heading) {
         String text = MarkdownInline.plain(heading.text());
         Matcher release = RELEASE.matcher(text);
@@ -288,7 +296,8 @@ final class ShortLines {
                 && !text.endsWith("..")
                 && Assertion.words(text).stream().skip(1).anyMatch(Assertion::verb)
                 && Assertion.states(text);
-        return Optional.of(text).filter(_ -> task || sentence);
+        return Optional.of(text)
+                .filter(_ -> task || sentence || WITH_A_VALUE.matcher(text).matches());
     }
 
     /** Whether the dashes at {@code at} are meant as a rule, though they make a heading of the line above in CommonMark: they are much shorter, and that is a sentence. */

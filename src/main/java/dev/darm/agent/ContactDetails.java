@@ -1,0 +1,35 @@
+package dev.darm.agent;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Telephone numbers, mail addresses and IP addresses, which have a form: a row with somebody's call sign does not answer for a phone number, however like one it reads. English only. */
+final class ContactDetails {
+
+    /** @param told has its form, or says something of it in words: "has no phone" */
+    private record Detail(Pattern asked, Pattern told) {
+
+        Detail(String name, String told) {
+            this(
+                    Pattern.compile("(?i)^\\s*(?:what(?: is|['\u2019]?s)|give me|tell me) (?:.{1,60}['\u2019]s (?:"
+                            + name + ")\\W*$|the (?:" + name + ") (?:of|for) )"),
+                    Pattern.compile("(?i)" + told));
+        }
+    }
+
+    private static final List<Detail> DETAILS = List.of(
+            new Detail(
+                    "(?:tele|cell )?phone(?: number)?|mobile number",
+                    "(?<![\\p{L}\\d])\\d(?:[ ()./-]{0,2}\\d){2}|phone|\\b(?:tel|mobile|cell|ext|number)\\b"),
+            new Detail("e-?mail(?: address)?", "@|mail|[\\[( ]at[\\]) ].{0,60}(?:\\.\\p{L}|dot)"),
+            new Detail("ip(?: address)?", "\\d\\.\\d|[\\da-f]:[\\da-f:]|\\b(?:ip(?:v[46])?|dhcp|address)\\b"));
+
+    private ContactDetails() {}
+
+    /** Whether {@code question} asks for one, and {@code claim} has none. */
+    static boolean areLacking(String question, String claim) {
+        return DETAILS.stream()
+                .anyMatch(one -> one.asked.matcher(question).find()
+                        && !one.told.matcher(claim).find());
+    }
+}
