@@ -8,6 +8,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.Voices;
 import dev.darm.memory.encoding.HeadingScope;
+import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.recall.Candidate;
@@ -115,7 +116,8 @@ public record Dissent(Candidate candidate, Age age) {
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
         if (!areForTheSame(one, other)
-                || SignedNames.differ(one.claim().text(), other.claim().text())) return false;
+                || SignedNames.differ(one.claim().text(), other.claim().text())
+                || NumberedThings.differ(one.claim().text(), other.claim().text())) return false;
         return HeadingScope.disagree(
                         place(one, other),
                         one.claim().text(),

@@ -118,7 +118,10 @@ public final class Extraction {
      */
     public static Outcome of(String text, Found.Context found, double caution) {
         Outcome outcome = VoidDocuments.passedOver(
-                text, found, some -> withoutTasks(judged(text, some, caution), text, some, caution));
+                text,
+                found,
+                valid -> WordsOfAgents.answer(
+                        text, valid, some -> withoutTasks(judged(text, some, caution), text, some, caution)));
         return outcome instanceof Unsupported unsupported ? honest(text, found, unsupported) : outcome;
     }
 

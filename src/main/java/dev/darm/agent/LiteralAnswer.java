@@ -20,6 +20,9 @@ final class LiteralAnswer {
     /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
     static boolean is(Extraction.Outcome outcome, String text, Found.Context found) {
         if (!(outcome instanceof Extraction.Supported answer) || answer.support() < SURE) return false;
+        // the reranker helps to tell whether a later word is an update
+        if (answer.candidate().told()
+                && (answer.before().isPresent() || !answer.also().isEmpty())) return false;
         Question question = found.question(text);
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;

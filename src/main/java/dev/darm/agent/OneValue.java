@@ -27,6 +27,8 @@ final class OneValue {
 
     private static final Pattern NEW_FOR = Pattern.compile(
             " an? new (?!(?:date|day|time|place|location|venue|address|price|code|password|number|name|owner) )(\\p{L}++(?: \\p{L}++)??) (?:for|in|into|on|to) (?:the|my|our) ");
+    private static final Pattern DOSE =
+            Pattern.compile(".{1,60} takes? \\d.{0,8}(?:g|ml|units) .{1,60} at (\\d\\S*?(?: ?[ap]m)?)\\.?");
     private static final Pattern KEPT = Pattern.compile("(.{1,80} is )(?:in|on|under|behind) the \\D++");
 
     /** Behind an amount: that of which it is one, for whom it holds, or when it was so. */
@@ -147,7 +149,10 @@ final class OneValue {
     }
 
     private static boolean replacesPlainly(String later, String earlier) {
-        if (countOtherThings(later, earlier) || adds(later, earlier) || Change.isOnlyThoughtOf(later)) return false;
+        if (areDosesOfADay(later, earlier)
+                || countOtherThings(later, earlier)
+                || adds(later, earlier)
+                || Change.isOnlyThoughtOf(later)) return false;
         List<String> now = words(later);
         List<String> before = words(earlier);
         int same = 0;
@@ -176,6 +181,16 @@ final class OneValue {
                 && SOMEWHERE.contains(now.get(place))
                 && STAYING.contains(now.get(place - 1))
                 && isACircumstance(now, same) == isACircumstance(before, same);
+    }
+
+    /** "Takes 10 mg of it at 8:00" and "… at 13:00". */
+    private static boolean areDosesOfADay(String later, String earlier) {
+        Matcher now = DOSE.matcher(later);
+        Matcher before = DOSE.matcher(earlier);
+        return now.matches()
+                && before.matches()
+                && !now.group(1).equals(before.group(1))
+                && !NEW.matcher(later).find();
     }
 
     /** "I bought a new filter for the boiler" leaves the boiler as it was. */

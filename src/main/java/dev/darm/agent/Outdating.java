@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which of the finds that are shown another of them has outdated, by the rules of {@link Revision}. It looks at nothing else of memory. */
+/** Tells which of the finds that are shown another of them has outdated, by the rules of {@link Revision} and by {@link Updates}. It looks at nothing else of memory. */
 public final class Outdating {
 
     /** So many of the best are held against each other, as for an answer: the work grows with the square. */
@@ -88,6 +88,7 @@ public final class Outdating {
 
     private final Question question;
     private final List<Read> claims;
+    private final Updates updates;
 
     /** Made for the first pair that needs it; most lists have none. */
     private @Nullable Fit fit;
@@ -95,6 +96,7 @@ public final class Outdating {
     private Outdating(Question question, List<Read> claims) {
         this.question = question;
         this.claims = claims;
+        this.updates = new Updates(question, claims.stream().map(Read::claim).toList());
     }
 
     /**
@@ -167,11 +169,12 @@ public final class Outdating {
                         && !areOnTwoOfAKind(one.claim, old.claim)
                         && (one.tellsOfAChange || !areOnTwoEntities(one.claim, old.claim)))
                 .max(Comparator.comparing(Read::time))
-                .map(Read::claim);
+                .map(Read::claim)
+                .or(() -> updates.latest(old.claim));
     }
 
     /** An agent's word has the name of its entity as the first of its headings, and its time as the last. */
-    private static boolean areOnTwoEntities(Candidate one, Candidate other) {
+    static boolean areOnTwoEntities(Candidate one, Candidate other) {
         List<String> first = Headings.split(one.heading());
         List<String> second = Headings.split(other.heading());
         return one.told()

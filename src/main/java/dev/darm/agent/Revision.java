@@ -10,6 +10,7 @@ import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Update;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
 import java.util.Comparator;
@@ -226,7 +227,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static boolean follows(Candidate one, Candidate other) {
         if (one.postdated() || !Dissent.areForTheSame(one, other)) return false;
         String text = one.claim().text();
-        if (NumberedThings.differ(text, other.claim().text())) return false;
+        if (NumberedThings.differ(text, other.claim().text())
+                || one.told() && Update.leavesAlone(text, other.claim().text())) return false;
         String time = one.time();
         String otherTime = other.time();
         if (!Dissent.tellTheOrder(time, otherTime))

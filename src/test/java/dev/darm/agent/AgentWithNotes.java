@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.ClaimExtractor;
@@ -82,6 +83,10 @@ final class AgentWithNotes implements AutoCloseable {
                 .toList();
         for (LongTermEntry entry : entries) memory.learn(entry);
         return entries;
+    }
+
+    void learn(ExtractedClaim claim) throws IOException {
+        memory.learn(Corpus.entry(claim, Standing.HELD).atLeast(0.97, 0, 3));
     }
 
     Answer ask(String question) throws IOException {

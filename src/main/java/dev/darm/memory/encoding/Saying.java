@@ -130,7 +130,7 @@ public final class Saying {
     private static final Set<String> SERVICES = StopWords.words("""
             bus buses train trains ferry ferries tram trams flight flights plane boat boats ship shuttle metro coach tour tours guided class lesson
             lessons show film screening mass service zug fahre bahn flug fuhrung kurs vorstellung navette bac bateau vol visite cours seance tren
-            barco vuelo autobus visita clase sesion dose alarm feeding meal break""");
+            barco vuelo autobus visita clase sesion dose mg mcg ml alarm feeding meal break""");
 
     /** Words for that which has one time of day, and no second one. */
     private static final Set<String> AT_A_TIME = StopWords.words("""

@@ -1,0 +1,128 @@
+package dev.darm.memory.encoding;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The judge of whether a later English sentence of an agent takes the place of an earlier one: "Bumped the ledger service to Java 21" does of "The ledger service runs on
+ * Java 17". It is a logistic regression over {@link UpdateSigns}, whose weights {@code bench/train-updates.sh} makes. Nodes agree on nothing by it.
+ */
+public final class Update {
+
+    /** From this probability on the later sentence is worth a closer look. Chosen. */
+    public static final double POSSIBLE = 0.03;
+
+    /** In characters: a longer text says more than one thing. */
+    private static final int LONGEST = 240;
+
+    /** With these a sentence tells more than that something is over. */
+    private static final Set<String> GOING_ON = StopWords.words("and but now instead so because since after as");
+
+    private static final String FILE = "updates.json";
+
+    private static final class Shipped {
+        static final JsonNode MODEL = read();
+    }
+
+    private Update() {}
+
+    /** Whether such a sentence can be judged. */
+    public static boolean reads(String sentence) {
+        return sentence.length() <= LONGEST && Clause.of(sentence).english();
+    }
+
+    /** How likely {@code later} takes the place of {@code earlier}, 0 to 1; 0 where one of them is not {@linkplain #reads read}, or they have no word in common. */
+    public static double likely(String later, String earlier) {
+        if (!reads(later) || !reads(earlier) || Collections.disjoint(terms(later), terms(earlier))) return 0;
+        if (!mayFollow(later, earlier) || leavesAlone(later, earlier)) return 0;
+        double logit = Shipped.MODEL.path("bias").asDouble();
+        for (Map.Entry<String, Double> sign : signs(later, earlier).entrySet())
+            logit += Shipped.MODEL.path("weights").required(sign.getKey()).asDouble() * sign.getValue();
+        return 1 / (1 + StrictMath.exp(-logit));
+    }
+
+    /** Whether {@code sentence} is {@linkplain #reads read}, and tells of something that happened or is new, not just of how things are. */
+    public static boolean tellsOfAChange(String sentence) {
+        return reads(sentence) && UpdateSigns.tellsOfAChange(sentence);
+    }
+
+    /** False for most pairs, and cheap: what tells of no change must have half the words of the earlier sentence. */
+    private static boolean mayFollow(String later, String earlier) {
+        Set<String> before = terms(earlier);
+        return tellsOfAChange(later)
+                || 2 * before.stream().filter(terms(later)::contains).count() >= before.size();
+    }
+
+    /** Whether {@code later} surely changes nothing of {@code earlier}: it is on a relative, or ends something else, as "no longer allergic to eggs" does beside nuts. */
+    public static boolean leavesAlone(String later, String earlier) {
+        if (!reads(later) || !reads(earlier)) return false;
+        Clause now = Clause.of(later);
+        return areOfOtherPeople(now, Clause.of(earlier)) || endsSomethingElse(now, terms(earlier));
+    }
+
+    /** Both subjects are the user's, and a name would tell that "Anna" is "the user's sister". */
+    private static boolean areOfOtherPeople(Clause one, Clause other) {
+        return one.isOfTheUser()
+                && other.isOfTheUser()
+                && !Relatives.in(one.subject()).equals(Relatives.in(other.subject()))
+                && Collections.disjoint(
+                        Clause.terms(one.subject(), Clause.Word::name), Clause.terms(other.words(), Clause.Word::name));
+    }
+
+    private static boolean endsSomethingElse(Clause later, Set<String> before) {
+        List<String> texts = later.words().stream().map(Clause.Word::text).toList();
+        if (Collections.indexOfSubList(texts, List.of("no", "longer")) < 0 || later.has(GOING_ON)) return false;
+        List<String> said = later.words().stream()
+                .filter(word -> !word.term().isEmpty() && !word.text().equals("longer"))
+                .map(Clause.Word::term)
+                .toList();
+        return !said.isEmpty() && !(before.contains(said.getFirst()) && before.contains(said.getLast()));
+    }
+
+    /** The signs by their names, each 0 to 1, always in the same order. */
+    public static Map<String, Double> signs(String later, String earlier) {
+        return UpdateSigns.of(later, earlier);
+    }
+
+    /**
+     * Whether {@code later} may as well be true beside {@code earlier}, however they fit: it tells of no change, as a second allergy does, both have nothing in common but the user, or the earlier is of something that
+     * happened once.
+     */
+    public static boolean mayStandBeside(String later, String earlier) {
+        if (!tellsOfAChange(later) || UpdateSigns.happenedOnce(earlier)) return true;
+        if (Change.isOnlyThoughtOf(later) || NumberedThings.differ(later, earlier)) return true;
+        Map<String, Double> signs = signs(later, earlier);
+        return isThere(signs, "nothing-shared") && !isThere(signs, "both-places") && !isThere(signs, "both-jobs");
+    }
+
+    private static boolean isThere(Map<String, Double> signs, String name) {
+        return signs.getOrDefault(name, 0.0) > 0;
+    }
+
+    /** Whether {@code later} has none of the names that {@code earlier} and {@code question} both have. */
+    public static boolean lacksTheNames(String later, String earlier, String question) {
+        Set<String> names = new HashSet<>(Clause.terms(Clause.of(earlier).words(), Clause.Word::name));
+        names.retainAll(terms(question));
+        return !names.isEmpty() && Collections.disjoint(names, terms(later));
+    }
+
+    private static Set<String> terms(String sentence) {
+        return Clause.of(sentence).terms();
+    }
+
+    private static JsonNode read() {
+        try (InputStream file = Update.class.getResourceAsStream(FILE)) {
+            if (file == null) throw new IllegalStateException(FILE + " is missing from the jar");
+            return new ObjectMapper().readTree(file);
+        } catch (IOException e) {
+            throw new IllegalStateException(FILE + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.gateway.port.ToldClaims;
+import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.recall.Found;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The answers on what an agent has told, updated, or said of somebody else; by words alone. */
+class UpdatesTest {
+
+    private static final String RUNS = "The billing service runs on Java 17.";
+    private static final String BUMPED = "Bumped the billing service to Java 21.";
+
+    static List<ToldStory> stories() {
+        return ToldStory.in("""
+            ~ The billing service runs on Java 17.
+            - The search service runs on Java 17.
+            - The billing service is built with Gradle.
+            - Bumped the billing service to Java 21.
+            ? Which Java does the billing service run on? | Java 21
+            ? Which Java does the search service run on? | search
+            ? What is the billing service built with? | Gradle
+            ? Which Java does the mail service run on? | -
+
+            ~ The budget for the roof is 8,000 euros.
+            ~ The budget for the roof went up to 9,000 euros.
+            - Raised the budget for the roof to 9,500 euros.
+            ? What is the budget for the roof? | 9,500
+
+            - User is allergic to walnuts.
+            - User is no longer allergic to eggs.
+            - User's son Kai is 6 years old.
+            ? Is the user allergic to walnuts? | walnuts
+            ? Is Kai allergic to walnuts? | -
+            ? How old is the user? | -
+
+            - User works at Nordwind.
+            - User's husband started a new job at Südwerk.
+            ? Where does the user work? | Nordwind
+            ? Where does the user's mother work? | -
+
+            - Server 1 runs Debian.
+            - Server 2 runs Debian.
+            - User's flight to Lisbon is TP535.
+            - User's flight from Lisbon is TP534.
+            ? Does server 1 run Debian? | Server 1
+            ? What is the user's flight to Lisbon? | TP535
+            ? What is the user's flight from Lisbon? | TP534
+
+            - User takes 10 mg of Calmol at 8:00.
+            - User takes 10 mg of Calmol at 13:00.
+            - The build failed on Monday because of a lockfile.
+            - The build failed on Thursday because of a timeout.
+            ? When does the user take Calmol? | Calmol
+            ? Why did the build fail on Monday? | lockfile
+            """);
+    }
+
+    @ParameterizedTest
+    @MethodSource("stories")
+    void whatHoldsIsTheAnswerAndIsNotCalledOutdated(ToldStory story) throws IOException {
+        assertThat(story.run(Optional.empty())).allSatisfy(asked -> assertThat(asked.verdict())
+                .as("%s", asked.answer())
+                .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
+    }
+
+    private static void tell(AgentWithNotes agent, String who, String text, int day) throws IOException {
+        Instant time = Instant.parse("2025-12-%02dT09:00:00Z".formatted(day));
+        for (ExtractedClaim claim : ToldClaims.of(who, text, time)) agent.learn(claim);
+    }
+
+    @Test
+    void anAnswerThatWasGivenBeforeDoesNotOutliveItsUpdateAndRecallMarksIt() throws IOException {
+        String question = "Which Java does the billing service run on?";
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            tell(agent, "aide", RUNS, 1);
+            for (int again = 0; again < 2; again++)
+                assertThat(agent.ask(question).text()).isEqualTo(RUNS);
+
+            tell(agent, "aide", BUMPED, 2);
+
+            Answer answer = agent.ask(question);
+            assertThat(answer.text()).isEqualTo(BUMPED);
+            assertThat(answer.before().map(Answer.Near::text)).contains(RUNS);
+            Found.Context found = (Found.Context) agent.memory.look(question);
+            assertThat(Outdating.marked(Find.of(question, found, 10), question, found, LocalDate.of(2026, 1, 1)))
+                    .filteredOn(find -> find.outdatedBy().isPresent())
+                    .extracting(find -> find.claim().claim().text())
+                    .containsExactly(RUNS);
+        }
+    }
+
+    @Test
+    void anAgentUpdatesOnlyItsOwnWords() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            tell(agent, "aide", RUNS, 1);
+            tell(agent, "stranger", BUMPED, 2);
+
+            assertThat(agent.ask("Which Java does the billing service run on?").before())
+                    .isEmpty();
+        }
+    }
+}
