@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Lines of words that are indented below a name, as people write an outline without its marks. To Markdown they are code, and would be lost: they become a list within a list. */
+/** Lines of words that are indented below a name, as people write an outline without its marks. To Markdown they are code, and would be lost: each becomes a sentence behind that name. */
 final class IndentedNotes {
 
     /** "Garden project (Mia)". */
@@ -29,8 +29,11 @@ final class IndentedNotes {
             fence = BlockMarks.fenceBehind(line, fence);
             if (code || at > from && !lines.get(at - 1).isBlank() || !isAName(line)) continue;
             List<Integer> notes = notes(lines, at + 1);
-            if (!notes.isEmpty()) lines.set(at, "- " + line);
-            for (int note : notes) lines.set(note, "  - " + lines.get(note).strip());
+            if (!notes.isEmpty()) lines.set(at, "");
+            for (int note : notes) {
+                String words = Texts.withoutClosing(lines.get(note).strip(), ".");
+                lines.set(note, line.strip() + ": " + InnerPoints.joined(words) + ".");
+            }
         }
     }
 
