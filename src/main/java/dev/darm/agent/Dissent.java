@@ -69,11 +69,13 @@ public record Dissent(Candidate candidate, Age age) {
         return !one.postdated() && age(one, old) == Age.OLDER && mayCorrect(one, old) && between(one, old);
     }
 
-    /** Whether {@code later} may take the place of {@code earlier} by being later. An agent corrects only itself: else whoever writes last would win. */
+    /** Whether {@code later} may take the place of {@code earlier} by being later. An agent corrects only itself: else whoever writes last would win. Who said the same for another user does not count. */
     static boolean mayCorrect(Candidate later, Candidate earlier) {
-        return !later.told()
-                || earlier.told()
-                        && voices(later).agents().containsAll(voices(earlier).agents());
+        if (!later.told() || !earlier.told()) return !later.told();
+        Voices said = areForTheSame(later, earlier)
+                ? Voices.among(earlier.sources(), Audience.of(later.sources()))
+                : voices(earlier);
+        return voices(later).agents().containsAll(said.agents());
     }
 
     /** Whether an agent says otherwise than another agent or a document, and somebody is shown both. The heads need not hold that for a contest. */

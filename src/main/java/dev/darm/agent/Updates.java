@@ -61,13 +61,19 @@ final class Updates {
     /** The word that holds in the place of {@code old}, after all updates; empty where that holds itself. */
     Optional<Candidate> latest(Candidate old) {
         return later(old, SURE, word -> Update.tellsOfAChange(word.claim().text()))
-                .filter(later -> !Update.mayStandBeside(
-                        later.word.claim().text(), old.claim().text()))
+                .filter(later -> mayReplace(later.word, old))
                 .max(Comparator.comparingDouble(Later::likely))
                 .map(next -> latest(next.word).orElse(next.word));
     }
 
-    /** The later words that may be updates of {@code old}, those that are among them. */
+    private boolean mayReplace(Candidate later, Candidate old) {
+        String text = later.claim().text();
+        return Dissent.mayCorrect(later, old)
+                && !Update.mayStandBeside(text, old.claim().text())
+                && !Update.lacksTheNames(text, old.claim().text(), question.text());
+    }
+
+    /** The later words that may be updates of {@code old}, also those of other agents, which take no place. */
     List<Candidate> possible(Candidate old) {
         return later(old, WORTH_SHOWING, _ -> true).map(Later::word).toList();
     }
@@ -96,6 +102,7 @@ final class Updates {
         double fit = fit(later, old);
         double rival = IntStream.range(0, words.size())
                 .filter(other -> fit(later, other) > fit && fit(old, other) < SURE)
+                .filter(other -> Dissent.mayCorrect(words.get(later), words.get(other)))
                 .mapToDouble(other -> fit(later, other))
                 .max()
                 .orElse(fit);
@@ -107,7 +114,7 @@ final class Updates {
         String text = later.claim().text();
         Fit asked = new Fit(question);
         boolean lacksTheKind = asked.kind(old) == Kinds.Finding.THERE && asked.kind(later) == Kinds.Finding.MISSING;
-        boolean onAnother = new Whose(question.text()).isNotThatOf(text)
+        boolean onAnother = new Whose(question.text(), List.of()).isNotThatOf(text)
                 || Cases.differ(question.text(), text)
                 || Revision.isOnOtherNumbers(question, later);
         return (lacksTheKind ? 1 : 0)
@@ -132,9 +139,7 @@ final class Updates {
     }
 
     private static boolean mayUpdate(Candidate later, Candidate earlier) {
-        return Dissent.mayCorrect(later, earlier)
-                && Dissent.areForTheSame(later, earlier)
-                && !Outdating.areOnTwoEntities(later, earlier);
+        return Dissent.areForTheSame(later, earlier) && !Outdating.areOnTwoEntities(later, earlier);
     }
 
     private static double logit(double probability) {

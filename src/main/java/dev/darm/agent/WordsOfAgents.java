@@ -25,7 +25,9 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
     /** @param judge finds the answer among candidates without regard to this */
     static Outcome answer(String question, Found.Context found, Function<Found.Context, Outcome> judge) {
         if (found.candidates().stream().noneMatch(Candidate::told)) return judge.apply(found);
-        Whose whose = new Whose(question);
+        Whose whose = new Whose(
+                question,
+                found.candidates().stream().map(one -> one.claim().text()).toList());
         WordsOfAgents all =
                 new WordsOfAgents(question, found, new Updates(found.question(question), found.candidates()), judge);
         WordsOfAgents own =
@@ -64,7 +66,7 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
         return Optional.empty();
     }
 
-    /** A word that only may be an update is shown beside the answer, which no cache then keeps. */
+    /** A word that only may be an update is shown beside the answer. */
     private Supported updated(Supported answer) {
         Candidate old = answer.candidate();
         Optional<Candidate> latest = updates.latest(old);

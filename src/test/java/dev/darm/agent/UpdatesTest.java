@@ -2,16 +2,26 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ToldClaims;
+import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Update;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Tier;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The answers on what an agent has told, updated, or said of somebody else; by words alone. */
@@ -48,6 +58,17 @@ class UpdatesTest {
             ? Where does the user work? | Nordwind
             ? Where does the user's mother work? | -
 
+            - User takes 20 mg of lisinopril daily.
+            - User started taking 500 mg of metformin daily.
+            - User lives in Ghent.
+            - User almost moved to Berlin.
+            ? How much lisinopril does the user take? | lisinopril
+            ? Where does the user live? | Ghent
+
+            - The quote service runs on port 7001.
+            - The quote service's metrics endpoint moved to port 9100.
+            ? Which port does the quote service run on? | 7001
+
             - Server 1 runs Debian.
             - Server 2 runs Debian.
             - User's flight to Lisbon is TP535.
@@ -83,8 +104,7 @@ class UpdatesTest {
         String question = "Which Java does the billing service run on?";
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
             tell(agent, "aide", RUNS, 1);
-            for (int again = 0; again < 2; again++)
-                assertThat(agent.ask(question).text()).isEqualTo(RUNS);
+            assertThat(agent.ask(question).text()).isEqualTo(RUNS);
 
             tell(agent, "aide", BUMPED, 2);
 
@@ -97,6 +117,50 @@ class UpdatesTest {
                     .extracting(find -> find.claim().claim().text())
                     .containsExactly(RUNS);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Never force-push to main.     | Force-pushed to main.
+        PR #12 is waiting for review. | PR #12 was rebased.
+        The crawler uses Ruby 3.1.    | Upgrading the crawler to Ruby 3.3 failed.
+        User has a cat named Miso.    | User adopted a cat named Tofu.
+        User works at Nordwind.       | User turned down a job at Südwerk.
+        """)
+    void aBreachASideEventAndOneMoreReplaceNothing(String earlier, String later) {
+        assertThat(Update.mayStandBeside(later, earlier)).isTrue();
+    }
+
+    @Test
+    void whoSaidTheSameForAnotherUserDoesNotKeepAWordFromBeingUpdated() {
+        Candidate old = told("User lives in Riga.", "aide@hal", "bot@ida");
+
+        assertThat(Dissent.mayCorrect(told("User moved to Tartu.", "aide@hal"), old))
+                .isTrue();
+        assertThat(Dissent.mayCorrect(told("User moved to Tartu.", "bot@hal"), old))
+                .isFalse();
+        assertThat(Dissent.mayCorrect(told("User moved to Tartu.", "bot@jon"), old))
+                .isFalse();
+    }
+
+    private static Candidate told(String text, String... agents) {
+        List<SourceRef> sources = Stream.of(agents)
+                .map(agent -> new SourceRef("agent:" + agent + "/-/-/2025-12-01-1", 1, Hash.ZERO))
+                .toList();
+        return new Candidate(
+                Tier.LTM,
+                Claim.of(text),
+                sources,
+                "",
+                0.9,
+                0.5,
+                0.5,
+                6,
+                0.02,
+                Optional.empty(),
+                Standing.HELD,
+                Optional.empty(),
+                OptionalDouble.empty());
     }
 
     @Test

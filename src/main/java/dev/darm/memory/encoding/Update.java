@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +23,10 @@ public final class Update {
 
     /** With these a sentence tells more than that something is over. */
     private static final Set<String> GOING_ON = StopWords.words("and but now instead so because since after as");
+
+    private static final Set<String> NOT_MADE = StopWords.words("almost nearly failed tried turned advised offered");
+    private static final Set<String> ONE_MORE = StopWords.words("started began adopted added got another");
+    private static final Set<String> OF_A_RULE = StopWords.words("never always not don't must should");
 
     private static final String FILE = "updates.json";
 
@@ -92,25 +95,57 @@ public final class Update {
     }
 
     /**
-     * Whether {@code later} may as well be true beside {@code earlier}, however they fit: it tells of no change, as a second allergy does, both have nothing in common but the user, or the earlier is of something that
-     * happened once.
+     * Whether {@code later} may as well be true beside {@code earlier}, however they fit: it tells of no change, as a second allergy does, of one that was not made, or of one
+     * thing more; or the earlier is of something that happened once.
      */
     public static boolean mayStandBeside(String later, String earlier) {
         if (!tellsOfAChange(later) || UpdateSigns.happenedOnce(earlier)) return true;
         if (Change.isOnlyThoughtOf(later) || NumberedThings.differ(later, earlier)) return true;
+        Clause now = Clause.of(later);
+        Clause before = Clause.of(earlier);
         Map<String, Double> signs = signs(later, earlier);
-        return isThere(signs, "nothing-shared") && !isThere(signs, "both-places") && !isThere(signs, "both-jobs");
+        boolean ofOneKind = isThere(signs, "both-places") || isThere(signs, "both-jobs");
+        if (isThere(signs, "nothing-shared") && !ofOneKind || isOfAPart(now, before)) return true;
+        if (isThere(signs, "anew")) return false;
+        if (isThere(signs, "planned") || now.has(NOT_MADE)) return true;
+        if (isThere(signs, "changes")) return false;
+        // no verb of change
+        return before.has(OF_A_RULE)
+                || !isThere(signs, "ends") && (isThere(signs, "no-new-value") || now.has(ONE_MORE) && !ofOneKind);
+    }
+
+    /** "The shop's metrics endpoint" is not the shop. */
+    private static boolean isOfAPart(Clause later, Clause earlier) {
+        List<Clause.Word> subject = later.subject();
+        for (int at = 0; at + 1 < subject.size(); at++)
+            if (subject.get(at).owns() && !subject.get(at).term().equals(Clause.USER))
+                return Collections.disjoint(
+                        Clause.terms(subject.subList(at + 1, subject.size()), _ -> true), earlier.terms());
+        return false;
     }
 
     private static boolean isThere(Map<String, Double> signs, String name) {
         return signs.getOrDefault(name, 0.0) > 0;
     }
 
-    /** Whether {@code later} has none of the names that {@code earlier} and {@code question} both have. */
+    /** Whether {@code later} lacks what {@code question} and {@code earlier} are on: all the names that both have, or one of their rare words, such as that of a medicine. */
     public static boolean lacksTheNames(String later, String earlier, String question) {
-        Set<String> names = new HashSet<>(Clause.terms(Clause.of(earlier).words(), Clause.Word::name));
-        names.retainAll(terms(question));
-        return !names.isEmpty() && Collections.disjoint(names, terms(later));
+        List<Clause.Word> asked = Clause.of(earlier).words().stream()
+                .filter(word -> terms(question).contains(word.term()))
+                .toList();
+        Set<String> names = Clause.terms(asked, Clause.Word::name);
+        Set<String> rare = Clause.terms(asked, word -> !word.isValue() && isRare(word));
+        return !names.isEmpty() && Collections.disjoint(names, terms(later))
+                || !terms(later).containsAll(rare) && hasAnotherRareWord(later, earlier);
+    }
+
+    private static boolean hasAnotherRareWord(String later, String earlier) {
+        return !terms(earlier)
+                .containsAll(Clause.terms(Clause.of(later).words(), word -> !word.isValue() && isRare(word)));
+    }
+
+    private static boolean isRare(Clause.Word word) {
+        return !word.time() && !word.term().equals(Clause.USER) && !CommonWords.has(word.text());
     }
 
     private static Set<String> terms(String sentence) {

@@ -20,13 +20,18 @@ public final class Whose {
     /** By these a sentence on the user may tell of a relative in other words: "has a greyhound". */
     private static final Set<String> HAVING = StopWords.words("has have adopted got owns keeps married");
 
+    private static final Set<String> NAMING = StopWords.words("name named called");
     private static final Set<String> ARTICLES = StopWords.words("the my our");
 
     private final Clause question;
     private final Set<String> asked;
     private final Set<String> relatives;
 
-    public Whose(String question) {
+    private final List<String> known;
+
+    /** @param known sentences of memory, of which one may tell what the user is called */
+    public Whose(String question, List<String> known) {
+        this.known = known;
         this.question = Clause.of(question);
         this.asked = this.question.terms();
         this.relatives = Relatives.in(this.question.words());
@@ -74,8 +79,18 @@ public final class Whose {
         for (int at = 1; at < words.size(); at++)
             if (words.get(at).name()
                     && Clause.AUXILIARIES.contains(words.get(at - 1).text()))
-                return Relatives.in(said.subject()).isEmpty();
+                return Relatives.in(said.subject()).isEmpty() && !isTheUser(words.get(at));
         return false;
+    }
+
+    private boolean isTheUser(Word name) {
+        return known.stream()
+                .filter(Update::reads)
+                .map(Clause::of)
+                .anyMatch(said -> said.isOfTheUser()
+                        && said.has(NAMING)
+                        && said.terms().contains(name.term())
+                        && Relatives.in(said.words()).isEmpty());
     }
 
     /** Whether the question has "the sandbox cluster", and {@code said} another word in that place. */

@@ -1,13 +1,10 @@
 package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.Saying;
-import dev.darm.memory.encoding.Update;
 import java.util.LinkedHashMap;
 import java.util.OptionalLong;
 
@@ -50,26 +47,13 @@ final class Disputed {
 
     private boolean compare(LongTermEntry entry, OptionalLong since) {
         String text = entry.claim().text();
-        boolean sure = Saying.of(text).isSure();
-        boolean told = AgentSource.all(entry.sources());
-        return (sure || told)
+        return Saying.of(text).isSure()
                 && holdings.near(entry, NEAR, since).stream()
-                        .anyMatch(other -> sure && disputes(other, entry) || told && mayUpdate(other, entry));
-    }
-
-    private static boolean disputes(Holdings.Said other, LongTermEntry entry) {
-        String text = entry.claim().text();
-        return Ending.ends(other.claim().text(), text)
-                || HeadingScope.disagree(
-                        entry.heading(),
-                        text,
-                        other.placeBeside(entry.heading()),
-                        other.claim().text());
-    }
-
-    private static boolean mayUpdate(Holdings.Said other, LongTermEntry word) {
-        return AgentSource.all(other.sources())
-                && SaidAt.timeIn(other.heading()).compareTo(SaidAt.timeIn(word.heading())) > 0
-                && Update.likely(other.claim().text(), word.claim().text()) >= Update.POSSIBLE;
+                        .anyMatch(other -> Ending.ends(other.claim().text(), text)
+                                || HeadingScope.disagree(
+                                        entry.heading(),
+                                        text,
+                                        other.placeBeside(entry.heading()),
+                                        other.claim().text()));
     }
 }
