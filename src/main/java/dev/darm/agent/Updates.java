@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The words among the candidates of a question by which an agent has updated its own earlier ones. It weighs how well {@linkplain Update two words fit}, whether the later
- * fits a third better, and whether it answers the question too. The weights are those of a logistic regression on {@code bench/questions/told/dev*.txt}, rounded.
+ * fits a third better, and whether it answers the question too. The weights are those of a logistic regression on {@code bench/questions/told/dev*.txt}, rounded; no script here fits them.
  */
 final class Updates {
 
