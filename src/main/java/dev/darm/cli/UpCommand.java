@@ -280,7 +280,7 @@ final class UpCommand implements Callable<Integer> {
     private void announce(Deployment deployment, PrintWriter out) {
         out.printf("%nConsole: %s/darm%n", deployment.addresses().get(0));
         out.println("Token for changing requests: " + deployment.nodes().get(0).tokenFile());
-        boolean usual = deployment.folder().equals(Deployment.resolve(Path.of(Deployment.DEFAULT)));
+        boolean usual = Deployment.isUsual(deployment.folder());
         String folder = usual ? "" : " " + deployment.folder();
         out.printf(
                 "Ask:     ./darm ask%s \"What does an agent's claim need before it becomes long-term memory?\"%n",

@@ -287,16 +287,17 @@ public final class NodeAdapters {
                 ? CompletableFuture.completedStage(Optional.empty())
                 : room.files().get(deployed, "").thenApply(Optional::of);
         return adapter.thenCompose(file -> room.files().get(of.file(), "").thenCompose(model -> room.hands()
-                .computeAtOnce(() -> trial(of, model, file, text))));
+                .computeAtOnce(() -> trial(of, model, deployed, file, text))));
     }
 
-    private static Trial trial(BaseModel base, byte[] baseFile, Optional<byte[]> adapterFile, String text) {
+    private static Trial trial(
+            BaseModel base, byte[] baseFile, Hash adapter, Optional<byte[]> adapterFile, String text) {
         Llama model = AdapterFiles.modelOf(base, baseFile);
         Llama adapted = adapterFile
                 .map(file -> model.with(AdapterFiles.of(base, file).lora()))
                 .orElse(model);
         return new Trial(
-                adapterFile.map(file -> Hash.of(file).hex()).orElse(""),
+                adapterFile.isEmpty() ? "" : adapter.hex(),
                 model.loss(List.of(text)),
                 adapted.loss(List.of(text)),
                 model.continuation(text),

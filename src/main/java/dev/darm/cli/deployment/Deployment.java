@@ -134,4 +134,9 @@ public record Deployment(Path folder, List<NodeConfig> nodes) {
     public List<NodeContact> contacts() {
         return nodes.stream().map(NodeConfig::contact).toList();
     }
+
+    /** Whether a folder that is resolved already is the one that commands take where none is named. */
+    public static boolean isUsual(Path resolved) {
+        return resolved.equals(resolve(Path.of(DEFAULT)));
+    }
 }

@@ -46,7 +46,7 @@ public final class Target {
 
     /** The folder as it follows {@code ./darm up} in a hint, with a space before it; empty for the usual one. */
     public String asArgument() {
-        return Deployment.resolve(folder).equals(Deployment.resolve(Path.of(Deployment.DEFAULT))) ? "" : " " + folder;
+        return Deployment.isUsual(Deployment.resolve(folder)) ? "" : " " + folder;
     }
 
     /** The same as an option. */

@@ -279,9 +279,7 @@ final class PlainPassages {
     /** The line above it heads its rows, where that is a title or leads it in. */
     private int table(int from, RuledTable table) {
         int above = BlockMarks.beforeBlank(lines, from);
-        boolean alone = above >= 0
-                && above < from
-                && (above == 0 || lines.get(above - 1).isBlank());
+        boolean alone = above < from && (above == 0 || lines.get(above - 1).isBlank());
         caption = alone && headingAt(above) == above ? Captions.before(lines.get(above)) : "";
         table(from, table.apart(), table.end());
         caption = "";
