@@ -567,8 +567,7 @@ final class Holdings {
                 : entry(key.id())
                         .filter(entry -> counts(entry, filter))
                         .flatMap(entry -> withdrawn.rest(entry, filter))
-                        .map(entry ->
-                                filter.past().map(then -> then.seen(entry)).orElse(entry))
+                        .map(filter::seen)
                         .map(entry ->
                                 candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
     }
@@ -590,7 +589,7 @@ final class Holdings {
                 fused,
                 Optional.of(entry.commitment()),
                 later ? Standing.HELD : entry.standing(),
-                later ? Optional.empty() : counterpart,
+                later ? Optional.empty() : counterpart.map(filter::ofTheAsker),
                 OptionalDouble.empty());
     }
 }

@@ -1,5 +1,7 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Mention;
+import java.util.List;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
@@ -79,6 +81,20 @@ public record MemoryFilter(
     /** Whether one of {@code sources} is no word that an agent told for another project or user. */
     boolean isSeen(Collection<SourceRef> sources) {
         return asker.isEmpty() || sources.stream().anyMatch(one -> isSeen(one.uri()));
+    }
+
+    /** {@code entry} as it was at the time that is asked for, and as the asker sees it. */
+    LongTermEntry seen(LongTermEntry entry) {
+        return ofTheAsker(past.map(then -> then.seen(entry)).orElse(entry));
+    }
+
+    /** {@code entry} without the sources that the asker does not see; as it is where none would be left, as of the other side of a contest. */
+    LongTermEntry ofTheAsker(LongTermEntry entry) {
+        if (asker.isEmpty() || entry.sources().size() == 1) return entry;
+        List<Mention> seen = entry.mentions().stream()
+                .filter(mention -> isSeen(mention.source().uri()))
+                .toList();
+        return seen.isEmpty() || seen.size() == entry.sources().size() ? entry : entry.saidAt(seen);
     }
 
     private boolean isSeen(String uri) {
