@@ -93,6 +93,10 @@ final class FedLog {
             from = at + 1;
         }
         if (edition.length == 0 && bytes.length > 0) throw new IOException("expected JSON lines");
+        // the first two lines are written as one
+        if (from == edition.length && read == 0 && bytes.length > 0)
+            throw new IOException(
+                    "it is cut short. Delete it; `./darm withdraw --source` then takes out the files that were deleted since they were fed");
         read += from;
     }
 
@@ -142,7 +146,7 @@ final class FedLog {
         byte[] second = line(paths);
         Path next = beside(".new");
         Files.write(next, first);
-        Files.write(next, second, StandardOpenOption.APPEND);
+        Files.write(next, second, StandardOpenOption.APPEND, StandardOpenOption.SYNC);
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         edition = first;
         read = (long) first.length + second.length;

@@ -56,14 +56,19 @@ final class Preparation {
         }
     }
 
-    /** Writes the genesis; refuses to replace one. */
+    /** Writes the genesis, or puts back that of the chain which nodes have; refuses to replace one. */
     static String genesis(Deployment deployment) {
-        NodeConfig first = deployment.nodes().get(0);
-        Path file = first.genesisFile();
+        Path file = deployment.nodes().get(0).genesisFile();
         if (Files.exists(file))
             throw new Failure(
                     ExitCode.USAGE,
                     file + " exists; a chain keeps its genesis (delete the data folders to start anew)");
+        return GenesisCopies.putBack(deployment).orElseGet(() -> newGenesis(deployment));
+    }
+
+    private static String newGenesis(Deployment deployment) {
+        NodeConfig first = deployment.nodes().get(0);
+        Path file = first.genesisFile();
         RuleSections rules = rules(deployment);
         List<Member> members = new ArrayList<>();
         try {

@@ -103,6 +103,7 @@ final class UpCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
             throw e;
         }
+        GenesisCopies.keep(deployment);
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
         Optional<JsonNode> status = new NodeApi(deployment.addresses(), deployment.token())

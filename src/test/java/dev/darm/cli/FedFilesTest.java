@@ -108,6 +108,13 @@ class FedFilesTest {
         assertThatThrownBy(() -> new FedFiles(file)).hasMessageContaining("cannot read " + log);
     }
 
+    @Test
+    void aRecordThatHasLostAllItsFilesIsNotTakenForAnEmptyOne() throws IOException {
+        Files.writeString(log, "\"edition\"\n{\"/notes/1.md\":{\"si");
+
+        assertThatThrownBy(() -> new FedFiles(file)).hasMessageContaining("cut short");
+    }
+
     private static Path note(int number) {
         return NOTES.resolve(number + ".md");
     }

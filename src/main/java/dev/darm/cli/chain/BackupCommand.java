@@ -6,7 +6,6 @@ import dev.darm.ledger.block.Genesis;
 import dev.darm.ledger.chain.ChainFile;
 import dev.darm.ledger.chain.ChainState;
 import dev.darm.node.ExitCode;
-import dev.darm.node.files.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -60,6 +59,20 @@ final class BackupCommand implements Callable<Integer> {
         ChainCopy copy = new ChainCopy(known);
         ChainState there =
                 BackupFolder.read(BackupFolder.files(folder), known, Optional.of(copy.verifier()), block -> {});
+        try {
+            return add(copy, there);
+        } catch (IOException e) {
+            throw BackupFolder.unwritable(folder, e);
+        } catch (Failure e) {
+            if (there.height() == 0) throw e;
+            throw new Failure(
+                    e.exitCode(),
+                    e.getMessage()
+                            + ". If the nodes were put back from a copy that is older than this backup, begin a new folder");
+        }
+    }
+
+    private int add(ChainCopy copy, ChainState there) throws IOException {
         long first = there.height() + 1;
         ChainCopy.Source source = ChainCopy.source(target, first);
         BlockPages from = source.pages();
@@ -71,17 +84,13 @@ final class BackupCommand implements Callable<Integer> {
                     folder, there.height(), there.tip().hash());
             return ExitCode.OK.code();
         }
-        try {
-            ChainState end = copy.write(folder.resolve(ChainFile.name(first, last)), there, last, from);
-            out.printf(
-                    "Added heights %d to %d from %s: %s holds height %d, %s.%n",
-                    first, last, from.address(), folder, end.height(), end.tip().hash());
-            if (first == 1)
-                out.println(
-                        "This is the chain alone, without documents and texts. \"A copy of everything\" in docs/operations.md says how to keep those.");
-            return ExitCode.OK.code();
-        } catch (IOException e) {
-            throw new Failure(ExitCode.NO_PERMISSION, "cannot write to " + folder + ": " + Reason.of(e));
-        }
+        ChainState end = copy.write(folder.resolve(ChainFile.name(first, last)), there, last, from);
+        out.printf(
+                "Added heights %d to %d from %s: %s holds height %d, %s.%n",
+                first, last, from.address(), folder, end.height(), end.tip().hash());
+        if (first == 1)
+            out.println(
+                    "This is the chain alone, without documents and texts. \"A copy of everything\" in docs/operations.md says how to keep those.");
+        return ExitCode.OK.code();
     }
 }

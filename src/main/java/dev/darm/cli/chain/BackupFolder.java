@@ -95,7 +95,14 @@ final class BackupFolder {
         } catch (NotDirectoryException | java.nio.file.FileAlreadyExistsException e) {
             throw new Failure(ExitCode.USAGE, folder + " is no folder");
         } catch (IOException e) {
-            throw new Failure(ExitCode.NO_PERMISSION, "cannot write to " + folder + ": " + Reason.of(e));
+            throw unwritable(folder, e);
         }
+    }
+
+    /** A disk that is full is no want of permission. */
+    static Failure unwritable(Path folder, IOException cause) {
+        boolean full = Files.exists(folder) && folder.toFile().getUsableSpace() == 0;
+        return new Failure(
+                full ? ExitCode.DATA : ExitCode.NO_PERMISSION, "cannot write to " + folder + ": " + Reason.of(cause));
     }
 }

@@ -64,7 +64,10 @@ final class ChainCopy {
             if (one.height >= from && one.pages.block(from).isPresent()) return one;
             why.append("; ")
                     .append(one.pages.address())
-                    .append(one.height < from ? " is at height " + one.height : " keeps no block " + from);
+                    .append(
+                            one.height < from
+                                    ? " is at height " + one.height
+                                    : " keeps no block " + from + ", or has stopped");
         }
         throw new Failure(
                 ExitCode.UNAVAILABLE,

@@ -136,7 +136,7 @@ public final class GatewayDoor implements Extension {
                 401,
                 authorization.isPresent() ? "wrong-token" : "missing-token",
                 authorization.isPresent() ? "the token is not this node's" : "this request needs the token",
-                "Authorization: Bearer <token>, from the file that darm.gateway.token-file names"
+                "Authorization: Bearer <token>, from the file that darm.gateway.token-file names, as it was when the node started"
                         + (needed == Right.OPERATE ? "" : ", or one of `./darm agent`"));
     }
 

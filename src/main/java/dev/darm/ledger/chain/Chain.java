@@ -228,7 +228,7 @@ public final class Chain implements AutoCloseable {
 
     private static AbridgedBlock readAbridged(RecordLog log, long height) throws IOException {
         try {
-            return ByteReader.readAll(log.read(height), AbridgedBlock::read);
+            return ByteReader.readAll(bytes(log, height), AbridgedBlock::read);
         } catch (MalformedBytes e) {
             throw UnusableChain.at(height, "the record is no abridged block: " + e.getMessage() + ".");
         }
@@ -270,9 +270,18 @@ public final class Chain implements AutoCloseable {
         }
     }
 
+    /** A disk may spoil a record after the log was opened. */
+    private static byte[] bytes(RecordLog log, long height) throws IOException {
+        try {
+            return log.read(height);
+        } catch (DamagedLog e) {
+            throw UnusableChain.at(height, e.what());
+        }
+    }
+
     private static CommittedBlock read(RecordLog log, long height) throws IOException {
         try {
-            return ByteReader.readAll(log.read(height), CommittedBlock::read);
+            return ByteReader.readAll(bytes(log, height), CommittedBlock::read);
         } catch (MalformedBytes e) {
             throw UnusableChain.at(height, "the record is no block: " + e.getMessage() + ".");
         }

@@ -47,6 +47,12 @@ public final class UnusableChain extends IOException {
         return new UnusableChain(height, why);
     }
 
+    /** The message says all; an actor that fails by it logs no trace. */
+    @Override
+    public synchronized Throwable fillInStackTrace() {
+        return this;
+    }
+
     /** The first height that is damaged or missing, when it is known. */
     public Optional<Long> height() {
         return height == 0 ? Optional.empty() : Optional.of(height);

@@ -64,6 +64,20 @@ class ChainDamageTest {
         return Chain.open(Chain.log(disk, SMALL), GENESIS);
     }
 
+    @Test
+    void whatRotsWhileTheChainIsOpenIsToBeRepairedToo() throws IOException {
+        try (Chain chain = open()) {
+            Path first = segments().getFirst();
+            byte[] bytes = Files.readAllBytes(first);
+            bytes[bytes.length - 40] ^= 1;
+            Files.write(first, bytes);
+
+            assertThatThrownBy(() -> chain.blocks(1, HEIGHT, 1 << 20))
+                    .hasMessageContaining("chain repair")
+                    .hasMessageNotContaining("Move the data folder");
+        }
+    }
+
     private ChainRepair.Report repair(ChainRepair.Peers peers) throws IOException {
         return ChainRepair.run(disk, SMALL, GENESIS, ANY, Optional.empty(), peers);
     }
