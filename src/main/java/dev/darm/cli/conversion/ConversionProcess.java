@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 
@@ -96,12 +97,13 @@ final class ConversionProcess {
     private static void page(Path file, TextSink out) throws IOException, NotConverted {
         Document page = HtmlMarkdown.parse(Files.readAllBytes(file));
         String title = page.title();
+        Optional<String> ofAWiki = HtmlMarkdown.titleInAComment(page);
         String published = page.select(PUBLISHED).attr("content");
 
         String body = HtmlMarkdown.ofPage(page);
         if (body.isBlank()) throw NotConverted.empty();
         boolean titled = body.startsWith("# ") || body.contains("\n# ");
-        FrontMatter front = titled ? FrontMatter.NONE : FrontMatter.title(title);
+        FrontMatter front = FrontMatter.title(ofAWiki.orElse(titled ? "" : title));
         out.markdown("", front.dated(published), body);
     }
 

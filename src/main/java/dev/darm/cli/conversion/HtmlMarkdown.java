@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Comment;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -100,6 +102,8 @@ final class HtmlMarkdown {
 
     private static final Pattern REMARK = Pattern.compile("\\p{Ll}+(?: \\p{Ll}+){0,4}");
 
+    private static final Pattern TITLE_FIELD = Pattern.compile("\\A\\s*+title: (\\S.*)");
+
     /** Elements that are no blocks themselves but hold some. */
     private final Set<Node> aroundBlocks = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -115,6 +119,17 @@ final class HtmlMarkdown {
     /** A reader of XHTML, in which {@code <script/>} is an empty element; in HTML it would swallow all that follows. */
     static Parser xhtml() {
         return Parser.htmlParser().tagSet(TagSet.Html().onNewTag(tag -> tag.set(Tag.SelfClose)));
+    }
+
+    /** The title of a page that Wiki.js has stored: it begins with a comment of fields, and its headings are those of sections. */
+    static Optional<String> titleInAComment(Document page) {
+        return page.firstChild() instanceof Comment fields
+                ? TITLE_FIELD
+                        .matcher(fields.getData())
+                        .results()
+                        .map(found -> found.group(1))
+                        .findFirst()
+                : Optional.empty();
     }
 
     /** The Markdown of a whole page: of its main part, where it says which that is. */

@@ -23,6 +23,9 @@ final class HtmlTable {
     private static final Pattern GOES_ON = Pattern.compile(
             "(?i)no[nt]?|never|nicht|keine?|pas|and|or|und|oder|et|of|to|in|at|by|for|from|with|the|de");
 
+    /** Code, the name of a channel or a user, or six words and more. */
+    private static final Pattern NO_HEAD = Pattern.compile("`.++|\\\\?[#@]\\p{L}\\S*+|\\S++ (?:\\S++ ){4,}+\\S++");
+
     private final HtmlMarkdown writing;
     private final Element table;
 
@@ -77,9 +80,10 @@ final class HtmlTable {
             out.add(pairs(rest));
             return out;
         }
-        boolean headless = width == 2 && (titled ? !rest.getFirst().head() : isBoxOfFacts(rest))
-                || beginsWithAmounts(rest)
-                || hasHeadsAtTheSide(rest);
+        boolean headless =
+                width == 2 && (titled ? !rest.getFirst().head() : isBoxOfFacts(rest) || beginsWithAValue(rest))
+                        || beginsWithAmounts(rest)
+                        || hasHeadsAtTheSide(rest);
         int heads = headless ? 0 : heads(rest);
         for (int at = heads; !headless && at + 1 < rest.size(); at++)
             if (rest.get(at).isOneCell()
@@ -110,6 +114,14 @@ final class HtmlTable {
         return !rows.getFirst().head()
                 && amount.test(rows.getFirst())
                 && 2 * rows.stream().filter(amount).count() > rows.size();
+    }
+
+    /** Whether nothing marks a head of two columns, and the second could not be called as the first row has it. */
+    private boolean beginsWithAValue(List<Row> rows) {
+        Row first = rows.getFirst();
+        return !first.head()
+                && table.selectFirst("tr:first-child > td:last-child:is(.bold, :has(b, strong))") == null
+                && NO_HEAD.matcher(first.cells().getLast()).matches();
     }
 
     /** Whether the heads begin the rows, and so no row names the columns; above an empty corner the first one does. */

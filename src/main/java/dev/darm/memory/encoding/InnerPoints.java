@@ -88,10 +88,10 @@ final class InnerPoints {
                     + "| The reason (?:for (?:this|that) )?(?:is|was) | (?:This|That) (?:is|was) (?:because|due to) "
                     + "| (?:This|That|These)(?: \\p{Ll}{2,20}){0,2} (?:is|are) (?:also )?(?:called|known as|referred to as) (?!by|when|from|on|with|in|at|for|if|after|before|once|each|every|to|\\p{Ll}+ly))");
 
-    /** "The U.S. Senate", "5 p.m. Monday", "7 lbs. 6 oz", "8 oz. Cheddar". Two sentences that are taken for one are true all the same. */
+    /** "The U.S. Senate", "the R.S.P.B. Centre", "5 p.m. Monday", "7 lbs. 6 oz", "8 oz. Cheddar". Two sentences that are taken for one are true all the same. */
     private static final BeforeAPoint WITHIN_A_PHRASE = BeforeAPoint.of(
-            6,
-            "(\\bU\\.[SKN](?=\\. (?!(?:The|A|An|It|He|She|They|We|I|You|This|That|These|There|In|On|At|If|But|And|For|When|However)\\b)\\p{Lu})"
+            12,
+            "(\\b(?:U\\.[SKN]|(?:\\p{Lu}\\.){2,4}\\p{Lu})(?=\\. (?!(?:The|A|An|It|He|She|They|We|I|You|This|That|These|There|In|On|At|If|But|And|For|When|However)\\b)\\p{Lu})"
                     + "|[\\d ][ap]\\.m(?=\\. (?:(?:Mon|Tues?|Wed(?:nes)?|Thu(?:rs?)?|Fri|Sat(?:ur)?|Sun)(?:days?)?(?![\\p{L}'\u2019]| (?:is|was|we|it|the)\\b)|[A-Z]{1,3}T\\b|UTC\\b))"
                     + "|(?:[\\d ](?:ft|lbs?|hrs?)|\\bRs)(?=\\. \\d)"
                     + "|\\d[ -]?(?:oz|tsp|[Tt]bsp|pkg)(?=\\. \\p{Lu}))\\.");

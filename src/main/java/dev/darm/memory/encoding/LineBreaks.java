@@ -61,6 +61,9 @@ final class LineBreaks {
             the a an of to with for than that whether and or nor not is are was were my our your their der die das dass und oder nicht ist sind que et y
             """);
 
+    /** An entry of a log, however it ends. */
+    private static final Pattern DATED = Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\b");
+
     /** A line that begins so narrows the one before. */
     private static final Pattern NARROWS = Pattern.compile(
             "(?:(?i:unless|except|only|provided|au\u00DFer|nur|sofern|sauf|salvo)|if|but|until|wenn|falls|aber) ");
@@ -124,6 +127,7 @@ final class LineBreaks {
     private static Break between(MeantLine line, String end, String next, int indent, int width, boolean closed) {
         boolean below = indent > line.indent() && end.length() < NARROWEST;
         if (Assertion.closed(end) || end.endsWith(":")) return Break.CLOSED;
+        if (DATED.matcher(line.words()).lookingAt() && DATED.matcher(next).lookingAt()) return Break.MEANT;
         if (end.endsWith("?")) return below || !closed ? Break.MEANT : Break.CLOSED;
         if (",;(/&+=\\-".indexOf(end.charAt(end.length() - 1)) >= 0 || end.lastIndexOf('(') > end.lastIndexOf(')'))
             return Break.WITHIN;

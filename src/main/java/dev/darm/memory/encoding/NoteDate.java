@@ -67,6 +67,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             Map.entry("tonight", 0),
             Map.entry("tomorrow", 1),
             Map.entry("yesterday", -1),
+            Map.entry("last night", -1),
             Map.entry("heute", 0),
             Map.entry("morgen", 1),
             Map.entry("\u00FCbermorgen", 2),
@@ -87,14 +88,14 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     private static final Pattern RELATIVE = Pattern.compile(
             "(?<![\\p{L}\\p{N}=-])(?<!--[a-z]{2,12} )(?:([Dd]ay after tomorrow|[Dd]ay before yesterday|(?:[Hh]eute|[Gg]estern) [Mm]orgen|[Vv]orgestern|[Pp]asado ma\u00F1ana"
-                    + "|[Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
+                    + "|[Tt]oday|[Tt]onight|[Tt]omorrow|[Yy]esterday|(?<!(?i:the|our|my|his|her|their|its|your|a|s) )[Ll]ast night|[Hh]eute|[Gg]estern|[\u00DC\u00FC]bermorgen|[Dd]emain|[Aa]ujourd'hui"
                     + "|[Aa]pr\u00E8s-demain|(?:[Aa]vant-h|[Hh])ier|[Aa]nteayer|(?<=^|\\n|[.!?:*-] )(?:Morgen|Ma\u00F1ana)(?= \\p{Ll})"
                     + "|[Hh]oy|[Aa]yer|(?<!(?i:am|jeden|guten|der|den|tag|mittwoch) )morgen|(?<!(?i:la|una|cada|esta|esa) )ma\u00F1ana)"
                     + "|(?<!(?:[Tt]he|[Ee]very|[Ee]ach) )(this|last) (Monday|Tuesday|Wednesday|Thursday|Friday|Saturday|Sunday)(?! of ))(?:'s)?+(?![\\p{L}\\p{N}'-]| ?\\()");
 
     /** Each such word has one, or is "mañana". */
     private static final Literals OF_DAYS = Literals.of(
-            "day", "tonight", "tomorrow", "heute", "gestern", "morgen", "demain", "aujourd", "hier", "ayer", "hoy");
+            "day", "night", "tomorrow", "heute", "gestern", "morgen", "demain", "aujourd", "hier", "ayer", "hoy");
 
     static NoteDate of(String uri, List<String> lines, NoteFacts front) {
         Optional<LocalDate> named = named(uri);

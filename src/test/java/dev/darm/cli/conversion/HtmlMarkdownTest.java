@@ -52,6 +52,23 @@ class HtmlMarkdownTest {
     }
 
     @Test
+    void aFirstRowWithAValueIsNoHead() {
+        assertThat(
+                        claims(
+                                "<h1>Pottery</h1><table><tr><td>Channel</td><td>#pottery</td></tr><tr><td>Manager</td><td>Ada Brill</td></tr></table>"))
+                .anyMatch(claim -> claim.matches(".*Channel\\W+pottery"))
+                .anyMatch(claim -> claim.matches(".*Manager\\W+Ada Brill"));
+    }
+
+    @Test
+    void aPageOfWikiJsHasItsTitleInAComment() {
+        assertThat(HtmlMarkdown.titleInAComment(Jsoup.parse("<!--\ntitle: Kilns\neditor: code\n-->\n<h1>Heat</h1>")))
+                .contains("Kilns");
+        assertThat(HtmlMarkdown.titleInAComment(Jsoup.parse("<!-- made by hand --><h1>Heat</h1>")))
+                .isEmpty();
+    }
+
+    @Test
     void theFirstRowIsTheHeadOfATableWithoutOne() {
         assertThat(markdown("<table><tr><td>Pump</td><td>Port</td></tr><tr><td>North</td><td>70</td></tr></table>"))
                 .startsWith("| Pump | Port |\n| --- | --- |\n");

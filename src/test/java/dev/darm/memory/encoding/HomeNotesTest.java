@@ -51,6 +51,26 @@ class HomeNotesTest {
     }
 
     @Test
+    void eachDatedLineOfALogIsAClaimThoughOneEndsWithAComma() {
+        assertThat(read("# Van\n\n2021-01-14, 71156 km, new tyres, Reifen Ott,\n2021-06-10, 76929 km, oil change\n"))
+                .hasSize(2);
+    }
+
+    @Test
+    void theInitialsOfAClubEndNoSentence() {
+        assertThat(read("The form allows the A.S.D. Aurora to keep your data.\n"))
+                .hasSize(1);
+        assertThat(read("The boat belongs to the R.N.L.I. It lies in the harbour.\n"))
+                .hasSize(2);
+    }
+
+    @Test
+    void lastNightIsTheDayBeforeAndTheLastNightIsNot() {
+        assertThat(read("## May 31, 2020\n\nWe had frost last night. The fair has fireworks on its last night.\n"))
+                .containsExactly("We had frost last night (2020-05-30).", "The fair has fireworks on its last night.");
+    }
+
+    @Test
     void commentsInFrontMatterAreLeftOut() {
         assertThat(
                         read(
