@@ -348,7 +348,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
         search(
                 inquiry,
-                Optional.of(Portion.ALL),
+                Optional.of(Portion.Answers.ALL),
                 ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 

@@ -1,9 +1,12 @@
 package dev.darm.agent;
 
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Portion;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The choice among what was {@code found} for a question, without a model and without steps: {@code direct}, among those of the time that is asked for. */
 record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome direct) {
@@ -25,16 +28,34 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
      * @param forModel whether a model is given the best claims: these are put in order in any case
      */
     Optional<Portion> toRead(Optional<Portion> read, boolean forModel) {
+        // the same once more would get no answer either
+        return answersToRead(read, forModel).or(() -> updatesToRead().filter(next -> !read.equals(Optional.of(next))));
+    }
+
+    /** The later words that may take the place of what would be shown, where there is a reranker. */
+    private Optional<Portion> updatesToRead() {
+        List<Candidate> shown =
+                switch (direct) {
+                    case Extraction.Supported answer ->
+                        Stream.concat(answer.before().stream(), Stream.of(answer.candidate()))
+                                .toList();
+                    case Extraction.Unsupported none -> none.nearest();
+                };
+        if (!found.isReadable() || shown.stream().noneMatch(Candidate::told)) return Optional.empty();
+        return new Updates(found.question(timely.question()), timely.found().candidates()).toRead(shown);
+    }
+
+    private Optional<Portion> answersToRead(Optional<Portion> read, boolean forModel) {
         if (read.isPresent()) {
             // what is still unread got no answer from the reranker
-            boolean done = read.get() == Portion.ALL || found.unread() || isPlain();
-            return done ? Optional.empty() : Optional.of(Portion.ALL);
+            boolean done = read.get() != Portion.Answers.BEST || found.unread() || isPlain();
+            return done ? Optional.empty() : Optional.of(Portion.Answers.ALL);
         }
         if (!found.unread()) return Optional.empty();
-        if (forModel) return Optional.of(Portion.ALL);
+        if (forModel) return Optional.of(Portion.Answers.ALL);
         return LiteralAnswer.is(direct, timely.question(), timely.found())
                 ? Optional.empty()
-                : Optional.of(Portion.BEST);
+                : Optional.of(Portion.Answers.BEST);
     }
 
     /** Whether a claim that was read answers all but surely, and nothing was said before, beside or against it that should be read too. */

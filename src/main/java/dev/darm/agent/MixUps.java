@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Relatives;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import java.util.Collections;
@@ -18,14 +19,6 @@ import java.util.stream.Collectors;
  * round. Word scores and the reranker take these for answers. By words alone.
  */
 final class MixUps {
-
-    /** Words for one relative or pet, a group each. */
-    private static final List<List<String>> RELATIVES = Pattern.compile(", ")
-            .splitAsStream(
-                    "mother mum mom, father dad, sister, brother, son, daughter, wife partner, husband partner, friend, boss, colleague, neighbour neighbor, uncle, aunt, cousin"
-                            + ", grandmother grandma, grandfather grandpa, customer, dog, cat")
-            .map(MixUps::words)
-            .toList();
 
     private static final Set<String> PARENTS = Set.of("mum", "mom", "dad", "grandma", "grandpa");
 
@@ -79,13 +72,13 @@ final class MixUps {
         if (!said.getFirst().equals("my")
                 && !PARENTS.contains(who)
                 && !said.get(at + 1).equals("s")) return false;
-        if (RELATIVES.stream().noneMatch(group -> group.contains(who) && Collections.disjoint(group, asked)))
-            return false;
+        Optional<String> relative = Relatives.named(who);
+        if (relative.isEmpty() || asked.stream().map(Relatives::named).anyMatch(relative::equals)) return false;
         Optional<String> told =
                 said.stream().skip(at + 1L).dropWhile(AUXILIARIES::contains).findFirst();
         Optional<String> wanted = words(own.group(1)).stream()
                 .dropWhile(word ->
-                        AUXILIARIES.contains(word) || RELATIVES.stream().anyMatch(group -> group.contains(word)))
+                        AUXILIARIES.contains(word) || Relatives.named(word).isPresent())
                 .findFirst();
         return told.isPresent() && wanted.isPresent() && areAlike(told.get(), wanted.get());
     }

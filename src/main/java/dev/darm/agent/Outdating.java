@@ -7,6 +7,7 @@ import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Question;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -117,6 +118,17 @@ public final class Outdating {
         return IntStream.range(0, finds.size())
                 .mapToObj(at -> at < COMPARED ? finds.get(at).givingWayTo(among.successor(at)) : finds.get(at))
                 .toList();
+    }
+
+    /** The later words that the reranker is to read beside one of the best that were {@code found} for {@code text}, before these are {@link #marked}. */
+    public static Optional<Portion> toRead(String text, Found.Context found, int most) {
+        if (found.unread() || !found.isReadable() || found.candidates().stream().noneMatch(Candidate::told))
+            return Optional.empty();
+        List<Candidate> best = Find.of(text, found, most).stream()
+                .limit(COMPARED)
+                .map(Find::claim)
+                .toList();
+        return new Updates(found.question(text), best).toRead(best.subList(0, Math.min(Ranker.SHOWN, best.size())));
     }
 
     /** The text to recall by, to see what has outdated {@code claim}: without a name or number at its end, for what lacks a word that is asked for is on another matter. */

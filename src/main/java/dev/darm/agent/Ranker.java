@@ -1,12 +1,10 @@
 package dev.darm.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.darm.memory.claim.LongTermEntry;
+import dev.darm.memory.encoding.WeightsFile;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -316,21 +314,11 @@ final class Ranker {
     }
 
     private static Judges read(Evidence evidence) {
-        JsonNode model = weightsIn(evidence.file);
+        JsonNode model = WeightsFile.beside(Ranker.class, evidence.file);
         return new Judges(
                 logistic(model, "order", evidence.signs),
                 logistic(model, "answers", evidence.moreSigns()),
                 logistic(model, "near", evidence.moreSigns()));
-    }
-
-    /** A file of weights beside this class. */
-    static JsonNode weightsIn(String name) {
-        try (InputStream file = Ranker.class.getResourceAsStream(name)) {
-            if (file == null) throw new IllegalStateException(name + " is missing from the jar");
-            return new ObjectMapper().readTree(file);
-        } catch (IOException e) {
-            throw new IllegalStateException(name + " cannot be read: " + e.getMessage(), e);
-        }
     }
 
     /** The regression under {@code name} of such a file. */

@@ -7,6 +7,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.WeightsFile;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -270,7 +271,7 @@ final class Relevance {
     }
 
     private static Map<Evidence, Weights> read() {
-        JsonNode file = Ranker.weightsIn(FILE);
+        JsonNode file = WeightsFile.beside(Ranker.class, FILE);
         Map<Evidence, Weights> all = new EnumMap<>(Evidence.class);
         for (Evidence evidence : Evidence.values()) {
             JsonNode both = file.path(evidence.key());

@@ -42,6 +42,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     /** How many of the candidates are looked at: what ranks lower hardly speaks of the same. */
     private static final int LOOKED_AT = 10;
 
+    /** Below this probability the reranker's reading of two words goes before these rules, unless the later tells of a change. Chosen. */
+    private static final double NO_UPDATE = 0.05;
+
     private static final int MOST_BESIDE = 4;
     private static final int YEAR_DIGITS = 4;
 
@@ -227,6 +230,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static boolean follows(Candidate one, Candidate other) {
         if (one.postdated() || !Dissent.areForTheSame(one, other)) return false;
         String text = one.claim().text();
+        if (one.update(other).orElse(1.0) < NO_UPDATE && !Update.tellsOfAChange(text)) return false;
         if (NumberedThings.differ(text, other.claim().text())
                 || one.told() && Update.leavesAlone(text, other.claim().text())) return false;
         String time = one.time();

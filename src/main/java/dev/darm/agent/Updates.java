@@ -1,9 +1,11 @@
 package dev.darm.agent;
 
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.encoding.Update;
 import dev.darm.memory.encoding.Whose;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Question;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,8 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The words among the candidates of a question by which an agent has updated its own earlier ones. It weighs how well {@linkplain Update two words fit}, whether the later
- * fits a third better, and whether it answers the question too. The weights are those of a logistic regression on {@code bench/questions/told/dev*.txt}, rounded; no script here fits them.
+ * The words among the candidates of a question by which an agent has updated its own earlier ones. Where the reranker has read two words together, that counts most.
+ * Else it weighs how well {@linkplain Update they fit}, whether the later fits a third better, and whether it answers the question too. The weights are those of two logistic
+ * regressions, rounded: on the stories in {@code bench/questions/told} but for {@code test*.txt}; no script here fits them.
  */
 final class Updates {
 
@@ -24,6 +27,12 @@ final class Updates {
     private static final double FITS_ANOTHER = -0.5;
     private static final double ANSWERS = 0.36;
     private static final double OFF_THE_QUESTION = -1.6;
+
+    private static final double READ_BIAS = -0.67;
+    private static final double READ = 0.53;
+    private static final double READ_FITS = 0.16;
+    private static final double READ_ANSWERS = 0.15;
+    private static final double READ_OFF_THE_QUESTION = -0.96;
 
     /** Stands for the reranker where it has not read a word. Chosen. */
     private static final double UNREAD = 0.15;
@@ -35,6 +44,11 @@ final class Updates {
 
     /** So many of the best are looked at: the work grows with the square. */
     private static final int LOOKED_AT = 30;
+
+    /** So many later words are read beside an earlier one, and so many earlier ones for a question: each pair costs some milliseconds. Chosen. */
+    private static final int READ_TOGETHER = 8;
+
+    private static final int MOST_READ = 4;
 
     /** A later word, and how likely it is an update. */
     private record Later(Candidate word, double likely) {}
@@ -60,17 +74,54 @@ final class Updates {
 
     /** The word that holds in the place of {@code old}, after all updates; empty where that holds itself. */
     Optional<Candidate> latest(Candidate old) {
-        return later(old, SURE, word -> Update.tellsOfAChange(word.claim().text()))
+        return later(
+                        old,
+                        SURE,
+                        word -> word.update(old).isPresent()
+                                || Update.tellsOfAChange(word.claim().text()))
                 .filter(later -> mayReplace(later.word, old))
                 .max(Comparator.comparingDouble(Later::likely))
                 .map(next -> latest(next.word).orElse(next.word));
     }
 
+    /** The later words to read beside the first of {@code shown} that has some and was not read so. */
+    Optional<Portion> toRead(List<Candidate> shown) {
+        if (words.stream()
+                        .flatMap(word -> word.updates().keySet().stream())
+                        .distinct()
+                        .count()
+                >= MOST_READ) return Optional.empty();
+        return shown.stream()
+                .filter(old -> words.contains(old)
+                        && words.stream().allMatch(word -> word.update(old).isEmpty()))
+                .map(old -> new Portion.Later(old, promising(words.indexOf(old))))
+                .filter(portion -> !portion.words().isEmpty())
+                .<Portion>map(portion -> portion)
+                .findFirst();
+    }
+
+    /** Those that fit by their words go first, and then those that come near the question. */
+    private List<Candidate> promising(int old) {
+        Candidate earlier = words.get(old);
+        if (!Update.reads(earlier.claim().text())) return List.of();
+        return IntStream.range(0, words.size())
+                .filter(later -> isLater(later, old)
+                        && Update.reads(words.get(later).claim().text())
+                        && mayUpdate(words.get(later), earlier))
+                .boxed()
+                .sorted(Comparator.comparingDouble(later -> -fit(later, old)))
+                .limit(READ_TOGETHER)
+                .map(words::get)
+                .toList();
+    }
+
     private boolean mayReplace(Candidate later, Candidate old) {
         String text = later.claim().text();
-        return Dissent.mayCorrect(later, old)
-                && !Update.mayStandBeside(text, old.claim().text())
-                && !Update.lacksTheNames(text, old.claim().text(), question.text());
+        String before = old.claim().text();
+        if (!Dissent.mayCorrect(later, old)) return false;
+        return later.update(old).isPresent() && !Update.onlyRepeatsItsWords(text, before)
+                ? !NumberedThings.differ(text, before)
+                : !Update.mayStandBeside(text, before) && !Update.lacksTheNames(text, before, question.text());
     }
 
     /** The later words that may be updates of {@code old}, also those of other agents, which take no place. */
@@ -83,11 +134,26 @@ final class Updates {
         int old = words.indexOf(word);
         return IntStream.range(0, old < 0 ? 0 : words.size())
                 .filter(later -> isLater(later, old) && wanted.test(words.get(later)))
-                // what speaks against it costs most to find out
-                .filter(later -> fit(later, old) >= Update.POSSIBLE && Ranker.sigmoid(inFavour(later, old)) >= least)
-                .mapToObj(later ->
-                        new Later(words.get(later), Ranker.sigmoid(inFavour(later, old) + against(later, old))))
+                .mapToObj(later -> new Later(words.get(later), likely(later, old, least)))
                 .filter(later -> later.likely >= least);
+    }
+
+    /** May be 0 where it is below {@code least}. */
+    private double likely(int later, int old, double least) {
+        Optional<Double> read = words.get(later).update(words.get(old));
+        if (read.isPresent()) return Ranker.sigmoid(afterReading(later, old, read.get()));
+        // what speaks against it costs most to find out
+        if (fit(later, old) < Update.POSSIBLE || Ranker.sigmoid(inFavour(later, old)) < least) return 0;
+        return Ranker.sigmoid(inFavour(later, old) + against(later, old));
+    }
+
+    /** A logit. */
+    private double afterReading(int later, int old, double read) {
+        return READ_BIAS
+                + READ * logit(read)
+                + READ_FITS * logit(fit(later, old))
+                + READ_ANSWERS * logit(words.get(later).likely().orElse(UNREAD))
+                + READ_OFF_THE_QUESTION * doubts(words.get(later), words.get(old));
     }
 
     /** A logit. */

@@ -103,8 +103,8 @@ final class AgentWithNotes implements AutoCloseable {
                 }
                 case Recall.Lookup asked -> asked.replyTo().tell(memory.askUnread(asked.question(), asked.filter()));
                 case Recall.Read asked -> {
-                    if (asked.found().unread()) readings++;
-                    if (asked.portion() == Portion.ALL) readingsOfAll++;
+                    if (asked.found().unread() && asked.portion() instanceof Portion.Answers) readings++;
+                    if (asked.portion() == Portion.Answers.ALL) readingsOfAll++;
                     asked.replyTo().tell(memory.read(asked.question(), asked.found(), asked.portion()));
                 }
                 case Recall.Follow asked -> {

@@ -103,8 +103,8 @@ class InOtherWordsTest {
         }
 
         @Override
-        public CompletionStage<List<Double>> judge(String question, List<String> passages) {
-            return sentences.judge(question, passages);
+        public CompletionStage<List<Double>> judge(Task task, String question, List<String> passages) {
+            return sentences.judge(task, question, passages);
         }
     }
 

@@ -88,7 +88,7 @@ final class Quiz {
         Found.Context judgedBy(double caution) {
             if (isLiteral(caution)) return unread;
             return choice(best, caution)
-                            .toRead(Optional.of(Portion.BEST), false)
+                            .toRead(Optional.of(Portion.Answers.BEST), false)
                             .isEmpty()
                     ? best
                     : found;
@@ -190,8 +190,8 @@ final class Quiz {
                     question,
                     text -> holds(text, whole, gold),
                     text -> gold.stream().anyMatch(plain(text)::contains),
-                    read(memory, question, found, Portion.ALL),
-                    read(memory, question, found, Portion.BEST),
+                    read(memory, question, found, Portion.Answers.ALL),
+                    read(memory, question, found, Portion.Answers.BEST),
                     found,
                     memory,
                     ""));
@@ -245,8 +245,8 @@ final class Quiz {
                             fields[1],
                             wanted::equals,
                             wanted::equals,
-                            read(memory, fields[1], found, Portion.ALL),
-                            read(memory, fields[1], found, Portion.BEST),
+                            read(memory, fields[1], found, Portion.Answers.ALL),
+                            read(memory, fields[1], found, Portion.Answers.BEST),
                             found,
                             memory,
                             ""));
@@ -270,8 +270,8 @@ final class Quiz {
                             question,
                             matches,
                             matches,
-                            read(memory, question, found, Portion.ALL),
-                            read(memory, question, found, Portion.BEST),
+                            read(memory, question, found, Portion.Answers.ALL),
+                            read(memory, question, found, Portion.Answers.BEST),
                             found,
                             memory,
                             one.path("type").asText()));

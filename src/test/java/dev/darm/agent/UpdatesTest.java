@@ -2,12 +2,15 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.cli.encoder.Sentences;
 import dev.darm.codec.Hash;
 import dev.darm.gateway.port.ToldClaims;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Encoder;
+import dev.darm.memory.encoding.Reranker;
 import dev.darm.memory.encoding.Update;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -15,16 +18,20 @@ import dev.darm.memory.recall.Tier;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The answers on what an agent has told, updated, or said of somebody else; by words alone. */
+/** The answers on what an agent has told, updated, or said of somebody else. */
 class UpdatesTest {
 
     private static final String RUNS = "The billing service runs on Java 17.";
@@ -65,6 +72,10 @@ class UpdatesTest {
             ? How much lisinopril does the user take? | lisinopril
             ? Where does the user live? | Ghent
 
+            - Never force-push to main.
+            - Force-pushed to main.
+            ? May I force-push to main? | Never
+
             - The quote service runs on port 7001.
             - The quote service's metrics endpoint moved to port 9100.
             ? Which port does the quote service run on? | 7001
@@ -92,6 +103,96 @@ class UpdatesTest {
         assertThat(story.run(Optional.empty())).allSatisfy(asked -> assertThat(asked.verdict())
                 .as("%s", asked.answer())
                 .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
+    }
+
+    private static Sentences sentences() throws IOException {
+        try {
+            return new Sentences();
+        } catch (LinkageError e) {
+            return Assumptions.abort("the model's library does not run on this platform: " + e);
+        }
+    }
+
+    @Test
+    void withTheRerankerTheSameHoldsAndUpdatesInOtherWordsAreFound() throws IOException {
+        Optional<Sentences> sentences = Optional.of(sentences());
+        List<ToldStory> inOtherWords = ToldStory.in("""
+            ~ The shop sends its text messages through Twilio.
+            - The shop is hosted in Dublin.
+            - Replaced Twilio with Vonage.
+            ? What does the shop send text messages through? | Vonage
+            ? Where is the shop hosted? | Dublin
+
+            ~ The Birch Lane bakery has a credit limit of 5,000 euros.
+            - The Birch Lane bakery orders on Mondays.
+            - After two late payments, we tightened Birch Lane's credit to 2,000 euros.
+            ? What is the credit limit of the Birch Lane bakery? | 2,000
+            ? When does the Birch Lane bakery order? | Mondays
+            """);
+
+        for (ToldStory story :
+                Stream.concat(stories().stream(), inOtherWords.stream()).toList())
+            assertThat(story.run(sentences)).allSatisfy(asked -> assertThat(asked.verdict())
+                    .as("%s", asked.answer())
+                    .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
+    }
+
+    /** An encoder of an earlier build, which judges answers only. */
+    private record WithoutUpdates(Sentences sentences, List<String> asked) implements Encoder, Reranker {
+
+        @Override
+        public String version() {
+            return sentences.version();
+        }
+
+        @Override
+        public int dimensions() {
+            return sentences.dimensions();
+        }
+
+        @Override
+        public CompletionStage<float[]> encode(String text) {
+            return sentences.encode(text);
+        }
+
+        @Override
+        public CompletionStage<List<Double>> judge(Task task, String query, List<String> passages) {
+            if (task == Task.ANSWER) return sentences.judge(task, query, passages);
+            asked.add(query);
+            return CompletableFuture.completedStage(List.of());
+        }
+    }
+
+    @Test
+    void aRerankerThatJudgesNoUpdatesIsAskedOnceAndTheWordsDecide() throws IOException {
+        WithoutUpdates encoder = new WithoutUpdates(sentences(), new ArrayList<>());
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(encoder))) {
+            tell(agent, "aide", RUNS, 1);
+            tell(agent, "aide", BUMPED, 2);
+
+            assertThat(agent.ask("Which Java does the billing service run on?").text())
+                    .isEqualTo(BUMPED);
+            assertThat(encoder.asked).containsExactly(RUNS);
+        }
+    }
+
+    @Test
+    void recallMarksWhatTheRerankerTakesForOutdated() throws IOException {
+        String text = "text messages of the shop";
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(sentences()))) {
+            tell(agent, "aide", "The shop sends its text messages through Twilio.", 1);
+            tell(agent, "aide", "Twilio got too dear, so the shop's texts go out over Vonage.", 2);
+            Found.Context found = (Found.Context) agent.memory.look(text);
+
+            found = agent.memory.read(
+                    text, found, Outdating.toRead(text, found, 10).orElseThrow());
+
+            assertThat(Outdating.toRead(text, found, 10)).isEmpty();
+            assertThat(Outdating.marked(Find.of(text, found, 10), text, found, LocalDate.of(2026, 1, 1)))
+                    .filteredOn(find -> find.outdatedBy().isPresent())
+                    .singleElement()
+                    .matches(find -> find.claim().claim().text().endsWith("Twilio."));
+        }
     }
 
     private static void tell(AgentWithNotes agent, String who, String text, int day) throws IOException {

@@ -1,5 +1,6 @@
 package dev.darm.cli.encoder;
 
+import dev.darm.memory.encoding.Reranker;
 import dev.darm.memory.encoding.WordPieces;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.Optional;
  *
  * <p>It judges mostly by how well each word piece of the question is matched by one of the passage (late interaction, Khattab and Zaharia 2020).
  *
+ * <p>With another adapter, of {@code bench/train-update-judge.sh}, it judges whether the passage updates a statement that stands in the place of the question.
+ *
  * <p>The last line of a passage is what may answer; lines before it say where it stands, such as its headings.
  */
 final class CrossEncoder implements AutoCloseable {
@@ -23,8 +26,6 @@ final class CrossEncoder implements AutoCloseable {
 
     static final int MOST_PLACE = 48;
     static final int MOST_PASSAGE = 80;
-
-    private static final String FILE = "cross-encoder.safetensors";
 
     /** The logit of a cosine of 1. */
     private static final double SCALE = 40;
@@ -48,9 +49,14 @@ final class CrossEncoder implements AutoCloseable {
         this.model = Bert.load(Bert.Published.E5, Optional.of(adapter));
     }
 
-    static CrossEncoder load(WordPieces wordPieces) throws IOException {
-        try (InputStream file = CrossEncoder.class.getResourceAsStream(FILE)) {
-            if (file == null) throw new FileNotFoundException(FILE + " is not on the class path");
+    static CrossEncoder load(Reranker.Task task, WordPieces wordPieces) throws IOException {
+        String name =
+                switch (task) {
+                    case ANSWER -> "cross-encoder.safetensors";
+                    case UPDATE -> "updates.safetensors";
+                };
+        try (InputStream file = CrossEncoder.class.getResourceAsStream(name)) {
+            if (file == null) throw new FileNotFoundException(name + " is not on the class path");
             return new CrossEncoder(Adapter.read(file), wordPieces);
         }
     }

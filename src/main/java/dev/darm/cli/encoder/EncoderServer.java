@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.cli.encoder.JsonServer.Refused;
 import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.OllamaEncoder;
+import dev.darm.memory.encoding.Reranker.Task;
 import dev.darm.memory.encoding.WordPieces;
 import dev.darm.memory.index.Direction;
 import java.io.IOException;
@@ -29,7 +30,8 @@ import java.util.concurrent.Semaphore;
  * them, gives {@code {"model", "embeddings": [[…]]}}. A request with a {@code "priority"} above 0 waits for those without one. With an {@code "encoding_format"} of {@code "int8"} a vector is the Base64 of a byte a coordinate. The latest {@value #CACHED} vectors are kept, for the nodes of a machine learn the same claims.
  *
  * <p>How likely passages answer a question, in the form of Jina and llama.cpp: {@code POST /v1/rerank} with {@code {"model", "query", "documents"}} gives
- * {@code {"model", "results": [{"index", "relevance_score"}]}}, the best first, with scores from 0 to 1.
+ * {@code {"model", "results": [{"index", "relevance_score"}]}}, the best first, with scores from 0 to 1. {@code POST /v1/updates} has the same form, and says how likely each
+ * passage takes the place of the statement that is the query.
  *
  * <p>It refuses as every {@link JsonServer} does, and another model with 404.
  */
@@ -44,7 +46,7 @@ final class EncoderServer implements AutoCloseable {
     private static final int AT_ONCE = Math.min(Runtime.getRuntime().availableProcessors(), 4);
 
     private final SentenceModel model;
-    private final CrossEncoder crossEncoder;
+    private final CrossEncoders crossEncoders;
     private final JsonServer http;
     private final ReadAhead ahead;
     private final ModelTurns turns = new ModelTurns();
@@ -63,9 +65,9 @@ final class EncoderServer implements AutoCloseable {
         }
     };
 
-    private EncoderServer(SentenceModel model, CrossEncoder crossEncoder, JsonServer http) {
+    private EncoderServer(SentenceModel model, CrossEncoders crossEncoders, JsonServer http) {
         this.model = model;
-        this.crossEncoder = crossEncoder;
+        this.crossEncoders = crossEncoders;
         this.http = http;
         this.ahead = new ReadAhead(AT_ONCE - 1, this::readAhead);
     }
@@ -79,14 +81,18 @@ final class EncoderServer implements AutoCloseable {
         JsonServer http = new JsonServer("127.0.0.1", port, MOST_WAITING);
         WordPieces wordPieces = Bert.wordPieces();
         SentenceModel model = new SentenceModel(Bert.load(), wordPieces);
-        CrossEncoder crossEncoder = CrossEncoder.load(wordPieces);
-        EncoderServer server = new EncoderServer(model, crossEncoder, http);
+        CrossEncoders crossEncoders = new CrossEncoders(wordPieces);
+        // the first question is not to wait for it
+        crossEncoders.of(Task.ANSWER);
+        EncoderServer server = new EncoderServer(model, crossEncoders, http);
         http.start(
                 Map.of(
                         "/api/embed",
                         (request, events) -> server.embeddings(request),
-                        "/v1/rerank",
-                        (request, events) -> server.ranks(request)),
+                        Task.ANSWER.path,
+                        (request, events) -> server.ranks(Task.ANSWER, request),
+                        Task.UPDATE.path,
+                        (request, events) -> server.ranks(Task.UPDATE, request)),
                 Map.of());
         return server;
     }
@@ -124,13 +130,14 @@ final class EncoderServer implements AutoCloseable {
         return answer;
     }
 
-    private ObjectNode ranks(JsonNode request) throws IOException, Refused {
+    private ObjectNode ranks(Task task, JsonNode request) throws IOException, Refused {
         requireModel(request);
         if (!request.path("query").isTextual()) throw new Refused(400, "expected a text as \"query\"");
         String question = request.path("query").asText();
         List<String> passages = texts(request, "documents");
+        CrossEncoder reader = crossEncoders.of(task);
         List<Future<Double>> judged = passages.stream()
-                .map(passage -> http.threads().submit(() -> judge(question, passage)))
+                .map(passage -> http.threads().submit(() -> judge(reader, question, passage)))
                 .toList();
         List<ObjectNode> results = new ArrayList<>();
         for (Future<Double> one : judged)
@@ -142,10 +149,11 @@ final class EncoderServer implements AutoCloseable {
         return answer;
     }
 
-    private double judge(String question, String passage) throws IOException, InterruptedException {
+    private double judge(CrossEncoder reader, String question, String passage)
+            throws IOException, InterruptedException {
         reading.acquire();
         try {
-            return stuck.watched(() -> crossEncoder.judge(question, passage));
+            return stuck.watched(() -> reader.judge(question, passage));
         } finally {
             reading.release();
         }
@@ -232,6 +240,6 @@ final class EncoderServer implements AutoCloseable {
         http.close();
         ahead.close();
         model.close();
-        crossEncoder.close();
+        crossEncoders.close();
     }
 }

@@ -163,7 +163,8 @@ record HistoryViews(
     }
 
     private CompletionStage<HistoryView> lived(
-            LongTermEntry entry, List<ClaimHistory.Event> events, Optional<Asker> asker) {
+            LongTermEntry whole, List<ClaimHistory.Event> events, Optional<Asker> asker) {
+        LongTermEntry entry = MemoryFilter.of(asker).ofTheAsker(whole);
         CompletionStage<List<StepView>> steps = CompletableFuture.completedFuture(List.of());
         for (ClaimHistory.Event event : events)
             steps = steps.thenCombine(chain.votes(event.height(), event.commitment()), (before, votes) -> {

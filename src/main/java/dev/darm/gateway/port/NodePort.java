@@ -40,6 +40,7 @@ import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MeaningGap;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
 import dev.darm.memory.shortterm.StmShards;
 import dev.darm.metrics.Meter;
@@ -216,6 +217,7 @@ public final class NodePort implements GatewayPort {
         long asked = world.nanoTime();
         return gate.onceCaughtUp(() -> this.<Recall.Command, Found>ask(
                         rooms.recall(), ref -> new Recall.Search(text, care, filter, ref), settings.askTimeout()))
+                .thenCompose(found -> withUpdatesRead(text, most, found, Optional.empty()))
                 .thenCompose(found -> {
                     LocalDate today = LocalDate.ofInstant(world.now(), ZoneOffset.UTC);
                     List<Find> finds = found instanceof Found.Context context
@@ -232,6 +234,16 @@ public final class NodePort implements GatewayPort {
                             : gap(text).thenApply(Learning.Pending::despiteAFind);
                     return shown.thenCombine(pending, (all, left) -> new FindsView(all, left.note(), node));
                 });
+    }
+
+    /** @param read what the reranker was given last: the same once more would get no answer either */
+    private CompletionStage<Found> withUpdatesRead(String text, int most, Found found, Optional<Portion> read) {
+        if (!(found instanceof Found.Context context)) return CompletableFuture.completedStage(found);
+        Optional<Portion> next = Outdating.toRead(text, context, most);
+        if (next.isEmpty() || next.equals(read)) return CompletableFuture.completedStage(found);
+        return this.<Recall.Command, Found>ask(
+                        rooms.recall(), ref -> new Recall.Read(text, context, next.get(), ref), settings.askTimeout())
+                .thenCompose(more -> withUpdatesRead(text, most, more, next));
     }
 
     private CompletionStage<Learning.Pending> pending(String question) {

@@ -99,8 +99,15 @@ record Clause(List<Clause.Word> words, int verb, Set<String> texts, Set<String> 
             return new Word(text, text, Character.isLetter(text.charAt(0)), owns, time);
         boolean capital = Character.isUpperCase(bare.charAt(0));
         boolean name = capital && (!first || !CommonWords.has(text) && !isPast(text));
-        String term = StopWords.isFunction(text) && !name ? "" : String.join("-", Terms.english(text));
+        String term = StopWords.isFunction(text) && !name ? "" : stem(text);
         return new Word(text, term, name && !time, owns, time);
+    }
+
+    /** That of each part, so that "force-pushed" has the one of "force-push". */
+    private static String stem(String word) {
+        return Terms.english(word).stream()
+                .filter(term -> term.indexOf('-') < 0)
+                .collect(Collectors.joining("-"));
     }
 
     static boolean isPast(String word) {

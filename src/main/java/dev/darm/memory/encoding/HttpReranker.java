@@ -6,27 +6,31 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.world.HttpCaller;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
-/** A {@link Reranker} behind {@code POST /v1/rerank}, in the form of Jina and llama.cpp, with scores from 0 to 1: {@code ./darm encoder}. */
+/** A {@link Reranker} behind a path for each task, in the form of Jina and llama.cpp, with scores from 0 to 1: {@code ./darm encoder}. */
 final class HttpReranker implements Reranker {
 
-    private final ModelServer server;
+    private final Map<Task, ModelServer> servers = new EnumMap<>(Task.class);
 
     HttpReranker(EncodingSettings.Ollama settings, HttpCaller http) {
-        this.server = new ModelServer(settings, "/v1/rerank", http);
+        for (Task task : Task.values()) servers.put(task, new ModelServer(settings, task.path, http));
     }
 
     @Override
-    public CompletionStage<List<Double>> judge(String question, List<String> passages) {
-        ObjectNode request = ModelServer.JSON.createObjectNode().put("query", question);
+    public CompletionStage<List<Double>> judge(Task task, String query, List<String> passages) {
+        ModelServer server = Objects.requireNonNull(servers.get(task));
+        ObjectNode request = ModelServer.JSON.createObjectNode().put("query", query);
         ArrayNode documents = request.putArray("documents");
         passages.forEach(documents::add);
-        return server.ask(request, answer -> scores(answer, passages.size()));
+        return server.ask(request, answer -> scores(server, answer, passages.size()));
     }
 
-    private List<Double> scores(JsonNode answer, int count) throws IOException {
+    private static List<Double> scores(ModelServer server, JsonNode answer, int count) throws IOException {
         Double[] scores = new Double[count];
         for (JsonNode one : answer.path("results")) {
             int place = one.path("index").asInt(-1);

@@ -3,13 +3,24 @@ package dev.darm.memory.encoding;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The judge of how likely passages answer a question: a model that reads the question and a passage together. */
+/** The judge of how likely passages answer a question, or update a statement: a model that reads two texts together. */
 public interface Reranker {
 
-    /**
-     * How likely each of {@code passages} answers {@code question}, 0 to 1, in their order; fails when the model does not answer.
-     *
-     * @param passages the last line of each is what may answer, lines before it say where it stands
-     */
-    CompletionStage<List<Double>> judge(String question, List<String> passages);
+    /** The thing that is asked of a passage. */
+    enum Task {
+        /** Whether it answers the query. Its last line is what may answer, and lines before that say where it stands. */
+        ANSWER("/v1/rerank"),
+        /** Whether it takes the place of the query, which is a statement that was made before it. */
+        UPDATE("/v1/updates");
+
+        /** At {@code ./darm encoder}. */
+        public final String path;
+
+        Task(String path) {
+            this.path = path;
+        }
+    }
+
+    /** How likely that is of each of {@code passages}, 0 to 1, in their order; fails when the model does not answer. */
+    CompletionStage<List<Double>> judge(Task task, String query, List<String> passages);
 }

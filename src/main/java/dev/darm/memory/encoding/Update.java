@@ -1,13 +1,11 @@
 package dev.darm.memory.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The judge of whether a later English sentence of an agent takes the place of an earlier one: "Bumped the ledger service to Java 21" does of "The ledger service runs on
@@ -28,10 +26,8 @@ public final class Update {
     private static final Set<String> ONE_MORE = StopWords.words("started began adopted added got another");
     private static final Set<String> OF_A_RULE = StopWords.words("never always not don't must should");
 
-    private static final String FILE = "updates.json";
-
     private static final class Shipped {
-        static final JsonNode MODEL = read();
+        static final JsonNode MODEL = WeightsFile.beside(Update.class, "updates.json");
     }
 
     private Update() {}
@@ -63,11 +59,20 @@ public final class Update {
                 || 2 * before.stream().filter(terms(later)::contains).count() >= before.size();
     }
 
-    /** Whether {@code later} surely changes nothing of {@code earlier}: it is on a relative, or ends something else, as "no longer allergic to eggs" does beside nuts. */
+    /** Whether {@code later} surely changes nothing of {@code earlier}: it is on a relative, breaks a rule, or ends something else, as "no longer allergic to eggs" does beside nuts. */
     public static boolean leavesAlone(String later, String earlier) {
         if (!reads(later) || !reads(earlier)) return false;
         Clause now = Clause.of(later);
-        return areOfOtherPeople(now, Clause.of(earlier)) || endsSomethingElse(now, terms(earlier));
+        Clause before = Clause.of(earlier);
+        return areOfOtherPeople(now, before) || endsSomethingElse(now, terms(earlier)) || breaches(now, before);
+    }
+
+    /** "Force-pushed to main" beside "Never force-push to main". */
+    private static boolean breaches(Clause later, Clause rule) {
+        return !rule.words().isEmpty()
+                && OF_A_RULE.contains(rule.words().getFirst().text())
+                && later.verb() == 0
+                && rule.terms().containsAll(later.terms());
     }
 
     /** Both subjects are the user's, and a name would tell that "Anna" is "the user's sister". */
@@ -114,6 +119,12 @@ public final class Update {
                 || !isThere(signs, "ends") && (isThere(signs, "no-new-value") || now.has(ONE_MORE) && !ofOneKind);
     }
 
+    /** Whether {@code later} has no word of change, and none that {@code earlier} lacks but for values: so are a second dose, the flight back, and the breach of a rule. A model takes these for updates. */
+    public static boolean onlyRepeatsItsWords(String later, String earlier) {
+        Map<String, Double> signs = signs(later, earlier);
+        return Stream.of("further-words", "changes", "ends", "anew").noneMatch(name -> isThere(signs, name));
+    }
+
     /** "The shop's metrics endpoint" is not the shop. */
     private static boolean isOfAPart(Clause later, Clause earlier) {
         List<Clause.Word> subject = later.subject();
@@ -150,14 +161,5 @@ public final class Update {
 
     private static Set<String> terms(String sentence) {
         return Clause.of(sentence).terms();
-    }
-
-    private static JsonNode read() {
-        try (InputStream file = Update.class.getResourceAsStream(FILE)) {
-            if (file == null) throw new IllegalStateException(FILE + " is missing from the jar");
-            return new ObjectMapper().readTree(file);
-        } catch (IOException e) {
-            throw new IllegalStateException(FILE + " cannot be read: " + e.getMessage(), e);
-        }
     }
 }

@@ -11,7 +11,9 @@ import dev.darm.memory.encoding.NoteMonth;
 import dev.darm.memory.encoding.Terms;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -33,6 +35,7 @@ import java.util.Set;
  * @param counterpart the other side, of a contested claim, where this node knows it
  * @param likely how likely it answers the question, 0 to 1, as the reranker read it; empty when it did not
  * @param postdated whether its source bears a date that is still to come
+ * @param updates by the id of each earlier claim beside which the reranker has read it, how likely it takes the place of that, 0 to 1
  */
 public record Candidate(
         Tier tier,
@@ -48,7 +51,8 @@ public record Candidate(
         Standing standing,
         Optional<LongTermEntry> counterpart,
         OptionalDouble likely,
-        boolean postdated) {
+        boolean postdated,
+        Map<Hash, Double> updates) {
 
     public Candidate {
         sources = List.copyOf(sources);
@@ -83,7 +87,8 @@ public record Candidate(
                 standing,
                 counterpart,
                 likely,
-                false);
+                false,
+                Map.of());
     }
 
     /** The terms of the claim and of its headings. */
@@ -107,11 +112,23 @@ public record Candidate(
 
     /** The same with what the reranker said. */
     Candidate likely(double likely) {
-        return with(OptionalDouble.of(likely), postdated);
+        return with(OptionalDouble.of(likely), postdated, updates);
     }
 
     Candidate unread() {
-        return with(OptionalDouble.empty(), postdated);
+        return with(OptionalDouble.empty(), postdated, updates);
+    }
+
+    /** The same with what the reranker said of it beside {@code earlier}. */
+    Candidate updating(Candidate earlier, double probability) {
+        Map<Hash, Double> more = new HashMap<>(updates);
+        more.put(earlier.claim.id(), probability);
+        return with(likely, postdated, Map.copyOf(more));
+    }
+
+    /** How likely it takes the place of {@code earlier}, 0 to 1; empty where the reranker has not read the two. */
+    public Optional<Double> update(Candidate earlier) {
+        return updates.isEmpty() ? Optional.empty() : Optional.ofNullable(updates.get(earlier.claim.id()));
     }
 
     /** The same, marked as dated after {@code day} where it is. */
@@ -120,10 +137,10 @@ public record Candidate(
                 .map(said -> said.isAfter(day))
                 .or(() -> month().map(month -> month.isAfter(YearMonth.from(day))))
                 .orElse(false);
-        return ahead ? with(likely, true) : this;
+        return ahead ? with(likely, true, updates) : this;
     }
 
-    private Candidate with(OptionalDouble read, boolean late) {
+    private Candidate with(OptionalDouble read, boolean late, Map<Hash, Double> compared) {
         return new Candidate(
                 tier,
                 claim,
@@ -138,7 +155,8 @@ public record Candidate(
                 standing,
                 counterpart,
                 read,
-                late);
+                late,
+                compared);
     }
 
     /** The time at which its source said it; none where that names none, or one that is still to come. */

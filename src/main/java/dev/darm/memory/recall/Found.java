@@ -94,6 +94,11 @@ public sealed interface Found {
                     .orElseGet(() -> new Context(candidates, Map.of(), Map.of()));
         }
 
+        /** Whether there is a reranker for these candidates. */
+        public boolean isReadable() {
+            return unread || candidates.stream().anyMatch(one -> one.likely().isPresent());
+        }
+
         /** The highest lexical score of a candidate, 0 and above. */
         public double mostLexical() {
             return candidates.stream().mapToDouble(Candidate::lexical).max().orElse(0);

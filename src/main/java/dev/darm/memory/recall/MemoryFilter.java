@@ -1,15 +1,15 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.claim.Mention;
-import java.util.List;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.Mention;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -89,7 +89,7 @@ public record MemoryFilter(
     }
 
     /** {@code entry} without the sources that the asker does not see; as it is where none would be left, as of the other side of a contest. */
-    LongTermEntry ofTheAsker(LongTermEntry entry) {
+    public LongTermEntry ofTheAsker(LongTermEntry entry) {
         if (asker.isEmpty() || entry.sources().size() == 1) return entry;
         List<Mention> seen = entry.mentions().stream()
                 .filter(mention -> isSeen(mention.source().uri()))

@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.Reranker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ final class Readings {
         /** For one who wants to see what memory holds. Chosen on long conversations. */
         static final Amount TO_SHOW = new Amount(16, 32, 5);
 
-        static Amount of(Portion portion) {
-            return portion == Portion.BEST ? AT_A_GLANCE : FOR_AN_ANSWER;
+        static Amount of(Portion.Answers portion) {
+            return portion == Portion.Answers.BEST ? AT_A_GLANCE : FOR_AN_ANSWER;
         }
     }
 
@@ -71,7 +72,25 @@ final class Readings {
         }
     }
 
+    private record Compared(Found.Context found, Portion.Later later) {}
+
     private final Map<Long, Waiting> waiting = new TreeMap<>();
+    private final Map<Long, Compared> compared = new TreeMap<>();
+
+    /** Has the reranker read {@code portion} of what was found for {@code question}. */
+    RecallMessage begin(long ticket, String question, Found.Context found, Portion portion, Instant now) {
+        return switch (portion) {
+            case Portion.Answers some -> begin(ticket, Question.of(question), found, Amount.of(some), now);
+            case Portion.Later later -> {
+                compared.put(ticket, new Compared(found, later));
+                yield new RecallMessage.Judge(
+                        ticket,
+                        Reranker.Task.UPDATE,
+                        later.earlier().claim().text(),
+                        later.words().stream().map(word -> word.claim().text()).toList());
+            }
+        };
+    }
 
     /** Has the reranker read the best for {@code question}: a {@link RecallMessage.Judge}, or the {@link RecallMessage.Reply} where it has read them all before. */
     RecallMessage begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
@@ -97,6 +116,7 @@ final class Readings {
         waiting.put(ticket, reading);
         return new RecallMessage.Judge(
                 ticket,
+                Reranker.Task.ANSWER,
                 reading.spelt,
                 reading.next().stream()
                         .map(place -> Excerpt.of(reading.found.candidates().get(place), reading.question))
@@ -109,6 +129,8 @@ final class Readings {
      * @return a {@link RecallMessage.Judge} for more, or the {@link RecallMessage.Reply}; empty when nothing waits
      */
     Optional<RecallMessage> judged(long ticket, List<Double> likely, Instant now) {
+        Compared pairs = compared.remove(ticket);
+        if (pairs != null) return Optional.of(new RecallMessage.Reply(pairs.later.read(pairs.found, likely)));
         Waiting read = waiting.remove(ticket);
         if (read == null) return Optional.empty();
         if (likely.size() != read.next().size()) return Optional.of(new RecallMessage.Reply(read.withWholeRounds()));

@@ -533,7 +533,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Without an answer the question goes on without it. */
     private void judge(RecallMessage.Judge order) {
         CompletableFuture<List<Double>> asked = reranker.filter(any -> mayRead())
-                .map(one -> one.judge(order.question(), order.passages()).toCompletableFuture())
+                .map(one -> one.judge(order.task(), order.question(), order.passages())
+                        .toCompletableFuture())
                 .orElse(CompletableFuture.completedFuture(List.of()));
         getContext()
                 .pipeToSelf(

@@ -115,10 +115,7 @@ public final class RecallCore {
             case RecallMessage.Searching(long ticket) ->
                 lookups.computeIfPresent(ticket, (_, one) -> sketches.ahead(one));
             case RecallMessage.Read(String question, Found.Context found, Portion portion, long ticket) ->
-                readOn(
-                        ticket,
-                        readings.begin(ticket, Question.of(question), found, Readings.Amount.of(portion), now),
-                        effects);
+                readOn(ticket, readings.begin(ticket, question, found, portion, now), effects);
             case RecallMessage.Judged(long ticket, List<Double> likely) ->
                 readings.judged(ticket, likely, now).ifPresent(next -> readOn(ticket, next, effects));
             case RecallMessage.EncodeAgain() -> encodeAgain(effects);

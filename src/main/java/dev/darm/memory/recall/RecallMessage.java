@@ -6,6 +6,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Reranker;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,8 +107,8 @@ public sealed interface RecallMessage {
     /** The words of that {@link Search} are so common that it will take a while. */
     record Searching(long ticket) implements RecallMessage {}
 
-    /** Say how likely each of {@code passages} answers {@code question}. Answered by {@link Judged}. */
-    record Judge(long ticket, String question, List<String> passages) implements RecallMessage {}
+    /** Say how likely each of {@code passages} is to {@code question} what {@code task} asks for. Answered by {@link Judged}. */
+    record Judge(long ticket, Reranker.Task task, String question, List<String> passages) implements RecallMessage {}
 
     /** @param line of the claim in its source, from 1 */
     record Index(MemoryKey key, String claim, String heading, String uri, int line) implements RecallMessage {

@@ -155,6 +155,18 @@ class EncoderServerTest {
     }
 
     @Test
+    void whatTakesThePlaceOfAStatementIsToldFromWhatOnlyHasItsWords() throws Exception {
+        JsonNode judged =
+                new ObjectMapper().readTree(post("/v1/updates", """
+                        {"model": "all-minilm-l6-v2", "query": "The spare key hangs behind the water butt.",
+                         "documents": ["The water butt was painted green.", "Put the spare key under the flower pot instead."]}""").body()).path("results");
+
+        assertThat(judged.get(0).path("index").asInt()).isEqualTo(1);
+        assertThat(judged.get(0).path("relevance_score").asDouble()).isGreaterThan(0.5);
+        assertThat(judged.get(1).path("relevance_score").asDouble()).isLessThan(0.5);
+    }
+
+    @Test
     void whatIsRefusedHasAReason() throws Exception {
         assertRefused(400, "not JSON", post("/api/embed", "{"));
         assertRefused(400, "a text or a list of texts", post("/api/embed", "{\"model\":\"all-minilm-l6-v2\"}"));

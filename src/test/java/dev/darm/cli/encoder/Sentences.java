@@ -12,14 +12,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** The sentence encoder and the cross-encoder in this JVM, for tests and benches that ask it much; it reads each text once. Not for two threads. */
 public final class Sentences implements Encoder, Reranker {
 
     private final SentenceModel model;
     private final WordPieces wordPieces = Bert.wordPieces();
-    private @Nullable CrossEncoder crossEncoder;
+    private final CrossEncoders crossEncoders = new CrossEncoders(wordPieces);
     private final Map<String, float[]> known = new HashMap<>();
     private final Map<String, Double> judged = new ConcurrentHashMap<>();
 
@@ -44,13 +43,12 @@ public final class Sentences implements Encoder, Reranker {
 
     /** Of each passage by itself, so the same passages give the same numbers in any order. */
     @Override
-    public CompletionStage<List<Double>> judge(String question, List<String> passages) {
+    public CompletionStage<List<Double>> judge(Task task, String question, List<String> passages) {
         try {
-            if (crossEncoder == null) crossEncoder = CrossEncoder.load(wordPieces);
-            CrossEncoder reader = crossEncoder;
+            CrossEncoder reader = crossEncoders.of(task);
             return CompletableFuture.completedStage(passages.parallelStream()
-                    .map(passage ->
-                            judged.computeIfAbsent(question + "\n" + passage, both -> judge(reader, question, passage)))
+                    .map(passage -> judged.computeIfAbsent(
+                            task + question + "\n" + passage, both -> judge(reader, question, passage)))
                     .toList());
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);

@@ -22,7 +22,7 @@ class HttpRerankerTest {
                     sent.add(address + " " + json);
                     return CompletableFuture.completedStage(new HttpCaller.Response(status, body));
                 })
-                .judge("Where?", List.of("A\nhere", "B\nthere"))
+                .judge(Reranker.Task.ANSWER, "Where?", List.of("A\nhere", "B\nthere"))
                 .toCompletableFuture()
                 .join();
     }

@@ -102,7 +102,7 @@ public final class Bench implements AutoCloseable {
     }
 
     public Found.Context read(String question, Found.Context found) throws IOException {
-        return read(question, found, Portion.ALL);
+        return read(question, found, Portion.Answers.ALL);
     }
 
     public Found.Context read(String question, Found.Context found, Portion portion) throws IOException {
@@ -267,11 +267,11 @@ public final class Bench implements AutoCloseable {
                 if (lasts.get() && scansAhead) tell(new RecallMessage.Searching(ticket));
                 tell(new RecallMessage.Searched(ticket, Optional.of(found)));
             }
-            case RecallMessage.Judge(long ticket, String question, List<String> passages) ->
+            case RecallMessage.Judge(long ticket, Reranker.Task task, String question, List<String> passages) ->
                 tell(new RecallMessage.Judged(
                         ticket,
                         sentences.orElse(null) instanceof Reranker reranker
-                                ? reranker.judge(question, passages)
+                                ? reranker.judge(task, question, passages)
                                         .toCompletableFuture()
                                         .join()
                                 : List.of()));

@@ -94,9 +94,16 @@ class MemoryFilterTest {
     @Test
     void whoAsksForOneUserIsNotToldWhoElseSaidTheSame() throws IOException {
         String own = "agent:tom@ada/-/-/2026-01-02-2";
-        agreed("The lamp in the hall is old.", Standing.HELD, SPRING, "agent:ina@bo/attic/-/2026-01-03-1", own, "hall.md");
+        agreed(
+                "The lamp in the hall is old.",
+                Standing.HELD,
+                SPRING,
+                "agent:ina@bo/attic/-/2026-01-03-1",
+                own,
+                "hall.md");
 
-        Found found = bench.look("Which lamp hangs in the hall?", MemoryFilter.of(Asker.of(Optional.empty(), Optional.of("ada"))));
+        Found found = bench.look(
+                "Which lamp hangs in the hall?", MemoryFilter.of(Asker.of(Optional.empty(), Optional.of("ada"))));
 
         assertThat(((Found.Context) found).candidates().getFirst().sources())
                 .extracting(SourceRef::uri)

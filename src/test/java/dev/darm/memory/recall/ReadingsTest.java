@@ -6,6 +6,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.encoding.Reranker;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -84,7 +85,8 @@ class ReadingsTest {
         beginWithTen();
 
         assertThat(judged(2, 0.1, NOW))
-                .isEqualTo(new RecallMessage.Judge(1, "Which oil?", List.of("wick Oil\nOil 2", "wick Oil\nOil 3")));
+                .isEqualTo(new RecallMessage.Judge(
+                        1, Reranker.Task.ANSWER, "Which oil?", List.of("wick Oil\nOil 2", "wick Oil\nOil 3")));
         assertThat(judged(2, 0.1, NOW)).isInstanceOf(RecallMessage.Judge.class);
         assertThat(read(judged(1, 0.1, NOW))).isEqualTo(5);
         assertThat(readings.judged(1, List.of(0.1), NOW)).isEmpty();

@@ -385,7 +385,7 @@ class RecallCoreTest {
         }
 
         @Override
-        public CompletionStage<List<Double>> judge(String question, List<String> passages) {
+        public CompletionStage<List<Double>> judge(Task task, String question, List<String> passages) {
             return CompletableFuture.completedStage(
                     answers
                             ? passages.stream()
