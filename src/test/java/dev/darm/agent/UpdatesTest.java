@@ -72,10 +72,6 @@ class UpdatesTest {
             ? How much lisinopril does the user take? | lisinopril
             ? Where does the user live? | Ghent
 
-            - Never force-push to main.
-            - Force-pushed to main.
-            ? May I force-push to main? | Never
-
             - The quote service runs on port 7001.
             - The quote service's metrics endpoint moved to port 9100.
             ? Which port does the quote service run on? | 7001
@@ -230,6 +226,16 @@ class UpdatesTest {
         """)
     void aBreachASideEventAndOneMoreReplaceNothing(String earlier, String later) {
         assertThat(Update.mayStandBeside(later, earlier)).isTrue();
+    }
+
+    @Test
+    void aRuleOutlivesItsBreach() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(sentences()))) {
+            tell(agent, "aide", "Never force-push to main.", 1);
+            tell(agent, "aide", "Force-pushed to main.", 2);
+
+            assertThat(agent.ask("May I force-push to main?").text()).startsWith("Never");
+        }
     }
 
     @Test

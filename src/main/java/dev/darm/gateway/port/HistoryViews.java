@@ -166,10 +166,12 @@ record HistoryViews(
             LongTermEntry whole, List<ClaimHistory.Event> events, Optional<Asker> asker) {
         LongTermEntry entry = MemoryFilter.of(asker).ofTheAsker(whole);
         CompletionStage<List<StepView>> steps = CompletableFuture.completedFuture(List.of());
-        for (ClaimHistory.Event event : events)
+        for (ClaimHistory.Event event : events.stream()
+                .filter(one -> MemoryViews.isFor(asker, MemoryViews.sources(one.sources(), "")))
+                .toList())
             steps = steps.thenCombine(chain.votes(event.height(), event.commitment()), (before, votes) -> {
                 List<StepView> all = new ArrayList<>(before);
-                all.add(step(entry, event, votes));
+                all.add(step(entry, event, votes, asker));
                 return all;
             });
         CompletionStage<List<StepView>> life = steps;
@@ -196,7 +198,8 @@ record HistoryViews(
                 : CompletableFuture.completedStage(entry.supersededBy().map(Hash::hex));
     }
 
-    private static StepView step(LongTermEntry entry, ClaimHistory.Event event, List<VoteView> votes) {
+    private static StepView step(
+            LongTermEntry entry, ClaimHistory.Event event, List<VoteView> votes, Optional<Asker> asker) {
         @Nullable
         String other = event.claim().id().equals(entry.claim().id())
                 ? null
@@ -210,7 +213,9 @@ record HistoryViews(
                         .filter(any -> other == null)
                         .map(Claim::text)
                         .toList(),
-                MemoryViews.sources(event.sources(), ""),
+                MemoryViews.sources(event.sources(), "").stream()
+                        .filter(one -> MemoryViews.isFor(asker, List.of(one)))
+                        .toList(),
                 votes);
     }
 }

@@ -29,6 +29,7 @@ import dev.darm.memory.library.LibraryMessage;
 import dev.darm.memory.longterm.BodyStore;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.SourceRecord;
+import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.memory.shortterm.StmLapsed;
 import dev.darm.memory.shortterm.StmRequest;
@@ -119,10 +120,10 @@ final class ProvenanceViews implements ProvenancePort {
     }
 
     /** The same entries, each with who stands behind it. */
-    CompletionStage<Map<Hash, SideView>> sides(List<Hash> ids) {
+    CompletionStage<Map<Hash, SideView>> sides(List<Hash> ids, MemoryFilter filter) {
         return entries(ids).thenApply(found -> {
             Map<Hash, SideView> sides = new TreeMap<>();
-            found.forEach((id, entry) -> sides.put(id, side(entry)));
+            found.forEach((id, entry) -> sides.put(id, side(filter.ofTheAsker(entry))));
             return sides;
         });
     }
@@ -130,10 +131,12 @@ final class ProvenanceViews implements ProvenancePort {
     /** Tells for each of {@code entries} the other sides of its contests. */
     CompletionStage<java.util.function.Function<LongTermEntry, List<SideView>>> rivals(
             Collection<LongTermEntry> entries) {
-        return sides(entries.stream()
-                        .flatMap(entry -> entry.rivals().stream())
-                        .distinct()
-                        .toList())
+        return sides(
+                        entries.stream()
+                                .flatMap(entry -> entry.rivals().stream())
+                                .distinct()
+                                .toList(),
+                        MemoryFilter.NONE)
                 .thenApply(known -> entry -> entry.rivals().stream()
                         .map(known::get)
                         .filter(Objects::nonNull)

@@ -52,7 +52,7 @@ final class SurroundingsViews {
             Answer answer,
             String node,
             CompletionStage<Learning.Pending> pending) {
-        return memory.sides(AnswerViews.shown(answer))
+        return memory.sides(AnswerViews.shown(answer), filter)
                 .thenCompose(known -> cited(AnswerViews.said(answer), filter, known)
                         .thenCompose(citations -> of(question, filter, answer, citations)
                                 .thenCombine(pending, (around, left) -> new AnswerViews(known, citations)
@@ -61,7 +61,7 @@ final class SurroundingsViews {
 
     /** {@code finds} with who stands behind them. */
     CompletionStage<List<FindView>> shown(List<Find> finds, MemoryFilter filter) {
-        return memory.sides(AnswerViews.shown(finds)).thenCompose(known -> cited(
+        return memory.sides(AnswerViews.shown(finds), filter).thenCompose(known -> cited(
                         finds.stream().map(AnswerViews::said).toList(), filter, known)
                 .thenApply(citations -> finds.stream()
                         .map(new AnswerViews(known, citations)::of)

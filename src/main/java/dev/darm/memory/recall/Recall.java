@@ -21,6 +21,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.MemoryNews;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.encoding.Reranker;
+import dev.darm.memory.encoding.Reranker.Task;
 import dev.darm.memory.recall.RecallMessage.Encode;
 import dev.darm.memory.recall.RecallMessage.Purpose;
 import dev.darm.world.Deadline;
@@ -31,7 +32,10 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -145,7 +149,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private record MeaningsMade(KeptVectors.Made made) implements Command {}
 
     /** The reranker was asked; {@code failure} is empty when nothing went wrong. */
-    private record PassagesJudged(long ticket, List<Double> likely, String failure) implements Command {}
+    private record PassagesJudged(long ticket, Task task, List<Double> likely, String failure) implements Command {}
 
     private static final CompletableFuture<List<Embedding>> NOTHING = CompletableFuture.completedFuture(List.of());
 
@@ -184,7 +188,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private final EncoderPresence presence = new EncoderPresence();
 
     /** When the reranker may be asked again: one that takes too long would keep every question waiting. */
-    private Deadline readAgain = Deadline.PASSED;
+    private final Map<Task, Deadline> readAgain = new EnumMap<>(Task.class);
 
     /** The recall of the node {@code self}. */
     public static Behavior<Command> create(String self, Encoder encoder, RecallSettings settings) {
@@ -258,14 +262,16 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         switch (command) {
             case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
                 boolean refused = unwanted.isRefused(question);
-                long ticket = ticket(question, refused || !mayRead(), replyTo);
+                long ticket = ticket(question, refused || !mayRead(Task.ANSWER), replyTo);
                 run(
                         refused
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
                                 : new RecallMessage.Ask(question, filter, ticket));
             }
-            case Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo) ->
-                run(new RecallMessage.Read(question, found, portion, ticket(question, true, replyTo)));
+            case Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo) -> {
+                long ticket = portion instanceof Portion.Later ? ticket(replyTo) : ticket(question, true, replyTo);
+                run(new RecallMessage.Read(question, found, portion, ticket));
+            }
             case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
                 run(new RecallMessage.Look(rest, Care.FULL, filter, ticket(question, true, replyTo)));
             case Reasoned(String question, List<Hash> chain, double confidence) -> {
@@ -282,11 +288,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 if (holds) timers.startSingleTimer(List.of("withdrawn", uri), new Withdrawn(uri, false), HIDDEN);
             }
             case Search(String text, Care care, MemoryFilter filter, ActorRef<Found> replyTo) ->
-                run(new RecallMessage.Look(
-                        text,
-                        care,
-                        filter,
-                        shell.ticket(answer -> replyTo.tell(((RecallMessage.Reply) answer).found()))));
+                run(new RecallMessage.Look(text, care, filter, ticket(replyTo)));
             case Answered(String question, Hash commitment) -> {
                 if (unwanted.mayBeLearned(question) && !world.unlikely(Unlikely.RECALL_LEARNS_NOTHING))
                     run(new RecallMessage.Answered(question, commitment));
@@ -325,15 +327,19 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             }
             case TryEncoder() -> sentences.ifPresent(one -> sentence(one, "Are you there?"));
             case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
-            case PassagesJudged(long ticket, List<Double> likely, String failure) -> {
+            case PassagesJudged(long ticket, Task task, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
-                    readAgain = Deadline.after(world.elapsed(), READ_AGAIN);
+                    readAgain.put(task, Deadline.after(world.elapsed(), READ_AGAIN));
                     getContext().getLog().warn("answers are judged without the reranker for some seconds: {}", failure);
                 }
                 run(new RecallMessage.Judged(ticket, likely));
             }
         }
         return this;
+    }
+
+    private long ticket(ActorRef<Found> replyTo) {
+        return shell.ticket(answer -> replyTo.tell(((RecallMessage.Reply) answer).found()));
     }
 
     /** @param toBeRead whether an unread reply keeps its answer out of the caches: also where it was looked for without its meaning */
@@ -526,22 +532,24 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         askForMeanings();
     }
 
-    private boolean mayRead() {
-        return presence.works() && readAgain.isOver(world.elapsed());
+    private boolean mayRead(Task task) {
+        return presence.works() && readAgain.getOrDefault(task, Deadline.PASSED).isOver(world.elapsed());
     }
 
     /** Without an answer the question goes on without it. */
     private void judge(RecallMessage.Judge order) {
-        CompletableFuture<List<Double>> asked = reranker.filter(any -> mayRead())
+        CompletableFuture<List<Double>> asked = reranker.filter(any -> mayRead(order.task()))
                 .map(one -> one.judge(order.task(), order.question(), order.passages())
                         .toCompletableFuture())
                 .orElse(CompletableFuture.completedFuture(List.of()));
         getContext()
                 .pipeToSelf(
                         asked,
-                        (likely, failure) -> failure == null
-                                ? new PassagesJudged(order.ticket(), likely, "")
-                                : new PassagesJudged(order.ticket(), List.of(), failure.toString()));
+                        (likely, failure) -> new PassagesJudged(
+                                order.ticket(),
+                                order.task(),
+                                failure == null ? likely : List.of(),
+                                Objects.toString(failure, "")));
     }
 
     /** Never fails: without an answer there is no vector. */
