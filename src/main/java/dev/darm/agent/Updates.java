@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The words among the candidates of a question by which an agent has updated its own earlier ones. Where the reranker has read two words together, that counts most.
@@ -60,6 +61,9 @@ final class Updates {
     /** By the place of the later word, and then of the earlier; below 0 until it is needed. */
     private final double[][] fits;
 
+    /** Made for the first pair that needs it; most questions have none. */
+    private @Nullable Fit asked;
+
     /** @param candidates all that were found for {@code question}, also those on something else: an update may be theirs */
     Updates(Question question, List<Candidate> candidates) {
         this.question = question;
@@ -96,8 +100,8 @@ final class Updates {
                         && words.stream().allMatch(word -> word.update(old).isEmpty()))
                 .map(old -> new Portion.Later(old, promising(words.indexOf(old))))
                 .filter(portion -> !portion.words().isEmpty())
-                .<Portion>map(portion -> portion)
-                .findFirst();
+                .findFirst()
+                .map(Portion.class::cast);
     }
 
     /** Those that fit by their words go first, and then those that come near the question. */
@@ -178,7 +182,7 @@ final class Updates {
     /** In how many ways {@code later} is off the question that {@code old} answers, 0 to 3. */
     private int doubts(Candidate later, Candidate old) {
         String text = later.claim().text();
-        Fit asked = new Fit(question);
+        if (asked == null) asked = new Fit(question);
         boolean lacksTheKind = asked.kind(old) == Kinds.Finding.THERE && asked.kind(later) == Kinds.Finding.MISSING;
         boolean onAnother = new Whose(question.text(), List.of()).isNotThatOf(text)
                 || Cases.differ(question.text(), text)

@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -149,7 +148,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private record MeaningsMade(KeptVectors.Made made) implements Command {}
 
     /** The reranker was asked; {@code failure} is empty when nothing went wrong. */
-    private record PassagesJudged(long ticket, Task task, List<Double> likely, String failure) implements Command {}
+    private record PassagesJudged(RecallMessage.Judge order, List<Double> likely, String failure) implements Command {}
 
     private static final CompletableFuture<List<Embedding>> NOTHING = CompletableFuture.completedFuture(List.of());
 
@@ -327,12 +326,12 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             }
             case TryEncoder() -> sentences.ifPresent(one -> sentence(one, "Are you there?"));
             case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
-            case PassagesJudged(long ticket, Task task, List<Double> likely, String failure) -> {
+            case PassagesJudged(RecallMessage.Judge order, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
-                    readAgain.put(task, Deadline.after(world.elapsed(), READ_AGAIN));
+                    readAgain.put(order.task(), Deadline.after(world.elapsed(), READ_AGAIN));
                     getContext().getLog().warn("answers are judged without the reranker for some seconds: {}", failure);
                 }
-                run(new RecallMessage.Judged(ticket, likely));
+                run(new RecallMessage.Judged(order.ticket(), likely));
             }
         }
         return this;
@@ -545,11 +544,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         getContext()
                 .pipeToSelf(
                         asked,
-                        (likely, failure) -> new PassagesJudged(
-                                order.ticket(),
-                                order.task(),
-                                failure == null ? likely : List.of(),
-                                Objects.toString(failure, "")));
+                        (likely, failure) -> failure == null
+                                ? new PassagesJudged(order, likely, "")
+                                : new PassagesJudged(order, List.of(), failure.toString()));
     }
 
     /** Never fails: without an answer there is no vector. */
