@@ -46,7 +46,7 @@ final class Updates {
     /** So many of the best are looked at: the work grows with the square. */
     private static final int LOOKED_AT = 30;
 
-    /** So many later words are read beside an earlier one, and so many earlier ones for a question: each pair costs some milliseconds. Chosen. */
+    /** So many later words are read beside an earlier one, and so many earlier ones for a question: each pair costs ten milliseconds and more. Chosen. */
     private static final int READ_TOGETHER = 8;
 
     private static final int MOST_READ = 4;

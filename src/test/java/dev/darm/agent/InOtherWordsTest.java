@@ -129,7 +129,7 @@ class InOtherWordsTest {
         assertThat(wrong).hasSizeLessThanOrEqualTo(1);
     }
 
-    private static Sentences sentences() throws IOException {
+    static Sentences sentences() throws IOException {
         try {
             return new Sentences();
         } catch (LinkageError e) {

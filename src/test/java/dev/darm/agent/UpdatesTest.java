@@ -25,7 +25,6 @@ import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,17 +100,9 @@ class UpdatesTest {
                 .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
     }
 
-    private static Sentences sentences() throws IOException {
-        try {
-            return new Sentences();
-        } catch (LinkageError e) {
-            return Assumptions.abort("the model's library does not run on this platform: " + e);
-        }
-    }
-
     @Test
     void withTheRerankerTheSameHoldsAndUpdatesInOtherWordsAreFound() throws IOException {
-        Optional<Sentences> sentences = Optional.of(sentences());
+        Optional<Sentences> sentences = Optional.of(InOtherWordsTest.sentences());
         List<ToldStory> inOtherWords = ToldStory.in("""
             ~ The shop sends its text messages through Twilio.
             - The shop is hosted in Dublin.
@@ -161,7 +152,7 @@ class UpdatesTest {
 
     @Test
     void aRerankerThatJudgesNoUpdatesIsAskedOnceAndTheWordsDecide() throws IOException {
-        WithoutUpdates encoder = new WithoutUpdates(sentences(), new ArrayList<>());
+        WithoutUpdates encoder = new WithoutUpdates(InOtherWordsTest.sentences(), new ArrayList<>());
         try (AgentWithNotes agent = new AgentWithNotes(Optional.of(encoder))) {
             tell(agent, "aide", RUNS, 1);
             tell(agent, "aide", BUMPED, 2);
@@ -175,7 +166,7 @@ class UpdatesTest {
     @Test
     void recallMarksWhatTheRerankerTakesForOutdated() throws IOException {
         String text = "text messages of the shop";
-        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(sentences()))) {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(InOtherWordsTest.sentences()))) {
             tell(agent, "aide", "The shop sends its text messages through Twilio.", 1);
             tell(agent, "aide", "Twilio got too dear, so the shop's texts go out over Vonage.", 2);
             Found.Context found = (Found.Context) agent.memory.look(text);
@@ -230,7 +221,7 @@ class UpdatesTest {
 
     @Test
     void aRuleOutlivesItsBreach() throws IOException {
-        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(sentences()))) {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(InOtherWordsTest.sentences()))) {
             tell(agent, "aide", "Never force-push to main.", 1);
             tell(agent, "aide", "Force-pushed to main.", 2);
 
