@@ -72,15 +72,19 @@ final class MixUps {
         if (!said.getFirst().equals("my")
                 && !PARENTS.contains(who)
                 && !said.get(at + 1).equals("s")) return false;
-        Optional<String> relative = Relatives.named(who);
-        if (relative.isEmpty() || asked.stream().map(Relatives::named).anyMatch(relative::equals)) return false;
+        Optional<String> relative = person(who);
+        if (relative.isEmpty() || asked.stream().map(MixUps::person).anyMatch(relative::equals)) return false;
         Optional<String> told =
                 said.stream().skip(at + 1L).dropWhile(AUXILIARIES::contains).findFirst();
         Optional<String> wanted = words(own.group(1)).stream()
-                .dropWhile(word ->
-                        AUXILIARIES.contains(word) || Relatives.named(word).isPresent())
+                .dropWhile(word -> AUXILIARIES.contains(word) || person(word).isPresent())
                 .findFirst();
         return told.isPresent() && wanted.isPresent() && areAlike(told.get(), wanted.get());
+    }
+
+    /** A relative, or a customer: "my customer" is not I, though agents' words on customers are no words on relatives. */
+    private static Optional<String> person(String word) {
+        return word.equals("customer") ? Optional.of(word) : Relatives.named(word);
     }
 
     /** "The X200 Pro" for "the X200" or the other way, where memory knows both. */
