@@ -24,12 +24,17 @@ final class ContactDetails {
             new Detail("e-?mail(?: address)?", "@|mail|[\\[( ]at[\\]) ].{0,60}(?:\\.\\p{L}|dot)"),
             new Detail("ip(?: address)?", "\\d\\.\\d|[\\da-f]:[\\da-f:]|\\b(?:ip(?:v[46])?|dhcp|address)\\b"));
 
-    private ContactDetails() {}
+    private final List<Detail> wanted;
 
-    /** Whether {@code question} asks for one, and {@code claim} has none. */
-    static boolean areLacking(String question, String claim) {
-        return DETAILS.stream()
-                .anyMatch(one -> one.asked.matcher(question).find()
-                        && !one.told.matcher(claim).find());
+    /** Those that {@code question} asks for. */
+    ContactDetails(String question) {
+        this.wanted = DETAILS.stream()
+                .filter(one -> one.asked.matcher(question).find())
+                .toList();
+    }
+
+    /** Whether one is asked for, and {@code claim} has none. */
+    boolean areLackingIn(String claim) {
+        return wanted.stream().anyMatch(one -> !one.told.matcher(claim).find());
     }
 }

@@ -358,6 +358,7 @@ public final class Extraction {
         Set<String> there = new HashSet<>();
         for (Candidate candidate : candidates) {
             there.addAll(candidate.terms());
+            if (there.containsAll(question.words().keySet())) return List.of();
             for (SourceRef source : candidate.sources()) there.addAll(Subject.terms(source.uri()));
         }
         there.addAll(Terms.parted(there, Terms.inOnePiece(question.text())));

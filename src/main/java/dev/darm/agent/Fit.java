@@ -118,6 +118,7 @@ final class Fit {
 
     private final Question question;
     private final Kinds kinds;
+    private final ContactDetails details;
     private final boolean negated;
     private final boolean yesOrNo;
     private final boolean definition;
@@ -132,6 +133,7 @@ final class Fit {
     Fit(Question question) {
         this.question = question;
         this.kinds = Kinds.askedFor(question);
+        this.details = new ContactDetails(question.text());
         this.negated = negated(question.turns())
                 && negated(
                         Question.turning(DENIES_NOTHING.matcher(question.text()).replaceAll(" ")));
@@ -175,14 +177,14 @@ final class Fit {
                 && !asksForACauseOrACure()
                 && !(negatesInPassing() && isVouchedFor(candidate))) return false;
         if (yesOrNo) return true;
-        if (tellsOnlyOfTheRole(text) || ContactDetails.areLacking(question.text(), text)) return false;
+        if (tellsOnlyOfTheRole(text) || details.areLackingIn(text)) return false;
         // "old" is no term, so all on that name would answer
         if (kinds.asksHowOld() && kind(text) == Kinds.Finding.MISSING && !isVouchedFor(candidate)) return false;
-        return kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE
+        return saysMore(text)
+                || kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE
                 || isDatedByItsLog(candidate)
                 || isOfItsRelease(candidate)
-                || kinds.isToldInSmallWords(text)
-                || saysMore(text);
+                || kinds.isToldInSmallWords(text);
     }
 
     /** Whether it ends with a question, and what it states before that has no more of the words that are asked for: a message may tell first, and ask then. */
@@ -201,7 +203,7 @@ final class Fit {
 
     /** Whether it is a line of a form that nobody has filled in, not even with a figure. */
     private static boolean isLeftBlank(String text) {
-        return BLANK.matcher(text).find() && !Question.hasDigit(text);
+        return text.contains("____") && BLANK.matcher(text).find() && !Question.hasDigit(text);
     }
 
     /** Whether {@code term} of the question names no more than the kind of thing that {@code candidate} has. */

@@ -3,10 +3,9 @@ package dev.darm.agent;
 import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Question;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -72,8 +71,6 @@ final class Kinds {
         }
     }
 
-    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
-
     private static final Pattern WAY_ASKED = anyOf("""
             how (?:do|can|could|should|would) (?:i|we|you|one)|how to|(?:what|which) (?:option|flag|switch|command|parameter|argument)
             |wie kann (?:ich|man)|mit welche[mrn]? (?:option|befehl|schalter)|comment (?:puis-je|faire pour)|quelle (?:option|commande)|c\u00F3mo (?:puedo|se puede)""");
@@ -132,7 +129,7 @@ final class Kinds {
         boolean asksForAWay = asksForAWay(text);
         return new Kinds(
                 question.language(),
-                Set.copyOf(words(text)),
+                Set.copyOf(Texts.lowerCaseWords(text)),
                 asksForAWay,
                 asksForAWay ? Optional.of(Kind.WAY) : kind(text));
     }
@@ -150,10 +147,6 @@ final class Kinds {
     static Pattern anyOf(String alternatives) {
         return Pattern.compile("(?<![\\p{L}\\p{N}])(?:"
                 + alternatives.replaceAll("\\n\\s*", "").strip() + ")(?![\\p{L}\\p{N}])");
-    }
-
-    private static Set<String> words(String lower) {
-        return new HashSet<>(List.of(NO_WORD.split(lower)));
     }
 
     /** Whether the question asks how something is done. */
@@ -205,8 +198,7 @@ final class Kinds {
         while (found.find()) {
             if (name && found.start() == 0 && found.group().indexOf(' ') < 0 && !isNameAtTheStart(found.group()))
                 continue;
-            for (String word : NO_WORD.split(found.group().toLowerCase(Locale.ROOT)))
-                if (!word.isEmpty() && !asked.contains(word)) return Finding.THERE;
+            if (!asked.containsAll(Texts.lowerCaseWords(found.group()))) return Finding.THERE;
         }
         return Finding.MISSING;
     }

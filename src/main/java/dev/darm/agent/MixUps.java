@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.encoding.Relatives;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import java.util.Collections;
 import java.util.HashSet;
@@ -160,6 +161,6 @@ final class MixUps {
     }
 
     private static List<String> words(String text) {
-        return WholeNames.wordsOf(text);
+        return Texts.lowerCaseWords(text);
     }
 }

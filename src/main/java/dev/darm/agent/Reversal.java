@@ -4,7 +4,7 @@ import static dev.darm.agent.MixUps.ARTICLES;
 import static dev.darm.agent.MixUps.AUXILIARIES;
 import static dev.darm.agent.MixUps.areAlike;
 import static dev.darm.agent.MixUps.isAName;
-import static dev.darm.agent.WholeNames.wordsOf;
+import static dev.darm.memory.encoding.Texts.lowerCaseWords;
 
 import dev.darm.memory.encoding.Terms;
 import java.util.Collections;
@@ -38,18 +38,19 @@ final class Reversal {
 
     /** Whether {@code claim} has those of {@code question} in each other's places. */
     static boolean is(String question, String claim) {
-        List<String> said = wordsOf(claim);
+        List<String> said = lowerCaseWords(claim);
         Matcher does = DOES.matcher(question);
-        if (does.matches()) return isObject(bare(wordsOf(does.group(1))), said, claim);
+        if (does.matches()) return isObject(bare(lowerCaseWords(does.group(1))), said, claim);
         Matcher whose = WHOSE.matcher(question);
         if (whose.matches()) {
-            List<String> owner = wordsOf(whose.group(1));
-            return Collections.indexOfSubList(said, wordsOf(whose.group(1) + " is")) == 0
+            List<String> owner = lowerCaseWords(whose.group(1));
+            return Collections.indexOfSubList(said, lowerCaseWords(whose.group(1) + " is")) == 0
                     && Collections.lastIndexOfSubList(said, owner) == 0
-                    && Collections.indexOfSubList(said, wordsOf("s " + whose.group(2))) > 0;
+                    && Collections.indexOfSubList(said, lowerCaseWords("s " + whose.group(2))) > 0;
         }
         Matcher who = WHO_DOES.matcher(question);
-        return who.matches() && isSubject(wordsOf(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
+        return who.matches()
+                && isSubject(lowerCaseWords(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
     }
 
     /**

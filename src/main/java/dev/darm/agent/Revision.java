@@ -112,7 +112,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                         Dissent.from(
                                 now,
                                 answers.stream()
-                                        .filter(one -> !older.contains(one) && mayConcern(question, best, one))
+                                        .filter(one -> !older.contains(one)
+                                                && Dissent.between(now, one)
+                                                && mayConcern(question, best, one))
                                         .toList())
                                 .stream())
                 .distinct()

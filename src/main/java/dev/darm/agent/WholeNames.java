@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,8 +38,6 @@ final class WholeNames {
 
     /** A name that is the first cell of a row, or owns what a sentence is on. */
     private static final Pattern LISTED = Pattern.compile("(?:^|: )" + ONE_NAME + "(?:; |['\u2019]s )");
-
-    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     private static final Set<String> OF_FIRMS =
             Set.of("ltd", "limited", "inc", "corp", "corporation", "company", "co", "group");
@@ -90,13 +89,13 @@ final class WholeNames {
         Optional<String> subject = subject(claim);
         if (!opening.lookingAt() || subject.isEmpty()) return false;
         String rest = question.substring(opening.end());
-        List<String> told = wordsOf(subject.get());
-        if (wordsOf(rest).containsAll(told)) return false;
+        List<String> told = Texts.lowerCaseWords(subject.get());
+        if (Texts.lowerCaseWords(rest).containsAll(told)) return false;
         // two of one family share a name
-        List<String> beside = wordsOf(place + " "
+        List<String> beside = Texts.lowerCaseWords(place + " "
                 + claim.substring(claim.indexOf(subject.get()) + subject.get().length()));
         return others.flatMap(other -> subject(other).or(() -> listed(other)).stream())
-                .flatMap(known -> asAsked(wordsOf(known), rest).stream())
+                .flatMap(known -> asAsked(Texts.lowerCaseWords(known), rest).stream())
                 .anyMatch(name -> Collections.disjoint(name, beside) && !mayBeOne(name, told));
     }
 
@@ -104,8 +103,9 @@ final class WholeNames {
     private static Optional<List<String>> asAsked(List<String> known, String rest) {
         Matcher written = ASKED_ABOUT.matcher(rest);
         if (!written.lookingAt())
-            return Optional.of(known).filter(_ -> Collections.indexOfSubList(wordsOf(rest), known) == 0);
-        return Optional.of(wordsOf(written.group(1))).filter(name -> Collections.indexOfSubList(known, name) == 0);
+            return Optional.of(known).filter(_ -> Collections.indexOfSubList(Texts.lowerCaseWords(rest), known) == 0);
+        return Optional.of(Texts.lowerCaseWords(written.group(1)))
+                .filter(name -> Collections.indexOfSubList(known, name) == 0);
     }
 
     /** "Rob Lang" may be "Robert Lang", and "Acme Ltd" is "Acme Limited". */
@@ -123,7 +123,7 @@ final class WholeNames {
     private static Optional<String> subject(String claim) {
         Matcher told = TOLD_OF.matcher(claim);
         if (!told.lookingAt()) return Optional.empty();
-        List<String> words = wordsOf(told.group(1));
+        List<String> words = Texts.lowerCaseWords(told.group(1));
         boolean common = words.size() == 1
                 ? CommonWords.has(words.getFirst())
                 : Terms.carrying(words.getFirst()).isEmpty();
@@ -136,13 +136,6 @@ final class WholeNames {
                 .findFirst()
                 .filter(cell -> cell.group().strip().indexOf(' ', 2) > 0)
                 .map(cell -> cell.group(1));
-    }
-
-    /** In lower case. */
-    static List<String> wordsOf(String text) {
-        return NO_WORD.splitAsStream(text.toLowerCase(Locale.ROOT))
-                .filter(word -> !word.isEmpty())
-                .toList();
     }
 
     /** Without a common word that has its capital for beginning the text. */

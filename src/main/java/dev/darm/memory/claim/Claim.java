@@ -28,6 +28,9 @@ public record Claim(String text, Optional<Triple> triple) implements Canonical {
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]+");
     private static final Pattern CLOSING = Pattern.compile("[\\s.!;:,]+$");
 
+    /** Dashes and quotation marks, which most prose has and normalising leaves as they are. */
+    private static final String PRINTERS_MARKS = "\u2013\u2014\u2018\u2019\u201C\u201D\u203A";
+
     public Claim {
         if (text.isBlank() || text.length() > MAX_CHARS)
             throw new IllegalArgumentException("a claim has 1 to " + MAX_CHARS + " characters, not " + text.length());
@@ -75,19 +78,19 @@ public record Claim(String text, Optional<Triple> triple) implements Canonical {
     }
 
     public String normalised() {
-        return plainAscii() ? normalisedAscii() : normalisedUnicode();
+        return isPlain() ? normalisedPlainly() : normalisedUnicode();
     }
 
-    private boolean plainAscii() {
+    private boolean isPlain() {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c >= 0x7F || c < ' ' && (c < '\t' || c > '\r')) return false;
+            if (c >= 0x7F && PRINTERS_MARKS.indexOf(c) < 0 || c < ' ' && (c < '\t' || c > '\r')) return false;
         }
         return true;
     }
 
     /** The same as {@link #normalisedUnicode} in one pass, for most texts. */
-    private String normalisedAscii() {
+    private String normalisedPlainly() {
         StringBuilder folded = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -1,11 +1,13 @@
 package dev.darm.memory.claim;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Headings as passages and claims have them: one text, the outermost first, joined by " › ". */
 public final class Headings {
 
     private static final String PARTED = " \u203A ";
+    private static final Pattern PARTING = Pattern.compile(PARTED);
 
     private Headings() {}
 
@@ -15,7 +17,7 @@ public final class Headings {
 
     /** One empty heading when there are none. */
     public static List<String> split(String joined) {
-        return List.of(joined.split(PARTED));
+        return joined.contains(PARTED) ? List.of(PARTING.split(joined)) : List.of(joined);
     }
 
     /** The title of the document, the author of a message, the thing that a note is on; empty when there are none. */

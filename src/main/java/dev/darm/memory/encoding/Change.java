@@ -64,8 +64,6 @@ public record Change(String thing) {
     private static final Set<String> ARTICLES =
             StopWords.words("the our der die das den unser unsere el la los las le les l");
 
-    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
-
     /** The words before a change that has not happened. */
     private static final Pattern UNREAL = Pattern.compile(
             "(?:if|unless|wenn|falls) .*|.* (?:(?:not|t|never|nicht)(?: yet)?(?: be| been)?|(?:may|might|can|could|cannot) be)");
@@ -170,8 +168,8 @@ public record Change(String thing) {
     }
 
     private static List<String> words(String text) {
-        return NO_WORD.splitAsStream(text.toLowerCase(Locale.ROOT))
-                .filter(word -> !word.isEmpty() && !ARTICLES.contains(word))
+        return Texts.lowerCaseWords(text).stream()
+                .filter(word -> !ARTICLES.contains(word))
                 .toList();
     }
 }

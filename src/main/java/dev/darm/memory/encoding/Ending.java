@@ -2,7 +2,6 @@ package dev.darm.memory.encoding;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -67,7 +66,7 @@ public final class Ending {
             Pattern.compile("\\b(?:be|being|should|could|will|until|once|unless|whether|back)\\b");
 
     /** A sentence that fits one of the patterns above as the later has one of these, and most have none. */
-    private static final List<String> VERBS = List.of(
+    private static final Literals VERBS = Literals.of(
             "moved",
             "relocated",
             "stopped",
@@ -105,8 +104,6 @@ public final class Ending {
     private static final Pattern UNSURE = Pattern.compile(
             "\\b(?:not|no|never|\\w+n t|if|when|would|might|may|almost|stopped|quit|gave up|given up|started|again|resumed)\\b");
 
-    private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
-
     private Ending() {}
 
     /** Whether what {@code earlier} says is over when {@code later} is said after it. Of two opposite tastes or states each ends the other. */
@@ -143,9 +140,7 @@ public final class Ending {
 
     /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
     public static boolean mayEnd(String sentence) {
-        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
-                || Offices.changes(Change.unlabelled(sentence))
-                || SelfCorrections.isOne(sentence);
+        return VERBS.in(sentence) || Offices.changes(Change.unlabelled(sentence)) || SelfCorrections.isOne(sentence);
     }
 
     /** Who sells a thing no longer owns it, but may still maintain it; who hands it over does neither. */
@@ -226,9 +221,7 @@ public final class Ending {
     }
 
     private static String plain(String sentence) {
-        return NO_WORD.matcher(sentence.toLowerCase(Locale.ROOT))
-                .replaceAll(" ")
-                .strip();
+        return String.join(" ", Texts.lowerCaseWords(sentence));
     }
 
     /** Whether two rows, as minutes list who was present, name two holders of one office: then the later has ended the term of the other. */

@@ -45,6 +45,9 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
             |two zwei deux dos|three drei trois tres|four vier quatre cuatro|five funf cinq cinco|six sechs seis|seven sieben siete|eight acht huit ocho
             |nine neun neuf nueve|ten zehn dix diez|eleven elf onze |twelve zwolf douze doce""");
 
+    private static final List<String> NOON = List.of("noon", "midday", "mittags", "mittag", "midi", "mediodia");
+    private static final List<String> MIDNIGHT = List.of("midnight", "mitternacht", "minuit", "medianoche");
+
     /** It gives nothing back, so that no length of it takes much stack or time. */
     private static final String NUMBER = "\\d++(?:[.,]\\d++)*+";
 
@@ -67,7 +70,7 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
             + "|(?<clock>\\d{1,2})(?::| ?h ?(?=\\d\\d)|\\.(?=\\d\\d ?(?:[ap]\\.?m\\b|uhr\\b)))(?<minutes>\\d\\d)(?: ?(?<half>[ap])\\.?m\\.?| ?uhr| ?h)?"
             + "|(?<hour>\\d{1,2}) ?(?:(?<noon>[ap])\\.?m\\.?|uhr|o'clock|heures?|horas)"
             + "|(?<=\\b(?:at|from|until|till|um|ab|bis|a|las) )(?<bare>\\d{1,2})(?: h)?(?= (?:in the|on|every|sharp|du|de la|des|jeden|todos|tous)\\b|[.!;,]?(?: ?$))"
-            + "|(?<noon12>noon|midday|mittags?|midi|mediodia)|(?<night>midnight|mitternacht|minuit|medianoche)"
+            + "|(?<noon12>" + String.join("|", NOON) + ")|(?<night>" + String.join("|", MIDNIGHT) + ")"
             + "|(?<=\\b(?:in|since|year|seit|jahr|en|depuis|desde) )(?<alone>1\\d{3}|20\\d\\d)"
             + "|[\u00A3$\u20AC] ?(?<sum>" + NUMBER + ")"
             + "|(?<price>" + NUMBER
@@ -94,8 +97,8 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
         StringBuilder words = new StringBuilder();
         boolean recurring = false;
         int end = 0;
-        Matcher found = VALUE.matcher(text);
-        while (found.find()) {
+        Matcher found = VALUE.matcher(text).useTransparentBounds(true);
+        for (int from = 0; findsValue(found, text, from); from = found.end()) {
             String only = found.group("only");
             boolean verb = only != null
                     && ALSO_VERBS.contains(only)
@@ -113,6 +116,25 @@ record Givens(Map<String, List<String>> named, String words, boolean recurring) 
             end = found.end();
         }
         return new Givens(named, words.append(text.substring(end)).toString(), recurring);
+    }
+
+    /** As {@link Matcher#find(int)}, but tries the two hundred alternatives only where a value can begin. */
+    private static boolean findsValue(Matcher value, String text, int from) {
+        for (int at = from; at < text.length(); ) {
+            int end = Math.max(at + 1, Texts.wordEnd(text, at));
+            if (mayBeginAValue(text.substring(at, end))
+                    && value.region(at, text.length()).lookingAt()) return true;
+            at = end;
+        }
+        return false;
+    }
+
+    private static boolean mayBeginAValue(String word) {
+        return !Character.isLetter(word.charAt(0)) && !word.isBlank()
+                || MONTHS.containsKey(word)
+                || WEEKDAYS.containsKey(word)
+                || NOON.contains(word)
+                || MIDNIGHT.contains(word);
     }
 
     private static boolean put(Matcher found, Map<String, List<String>> named) {

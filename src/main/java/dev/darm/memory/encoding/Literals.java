@@ -38,10 +38,19 @@ public final class Literals {
                 if (c == '\u0130' || c == '\u0131' || c == '\u017F' || c == '\u212A') return true;
                 continue;
             }
-            String[] literals = byFirst[c];
-            for (String literal : literals) if (text.regionMatches(true, i, literal, 0, literal.length())) return true;
+            for (String literal : byFirst[c]) if (goesOn(literal, text, i)) return true;
         }
         return false;
+    }
+
+    /** {@link String#regionMatches} would look up the capitals of each letter that differs, and nearly all do. */
+    private static boolean goesOn(String literal, String text, int from) {
+        if (from + literal.length() > text.length()) return false;
+        for (int i = 1; i < literal.length(); i++) {
+            char c = text.charAt(from + i);
+            if ((c >= 'A' && c <= 'Z' ? c + CASE : c) != literal.charAt(i)) return false;
+        }
+        return true;
     }
 
     private static String[] with(String[] before, String literal) {

@@ -106,7 +106,7 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
     private static List<NamedDate> find(String text, boolean sure) {
         List<NamedDate> dates = new ArrayList<>();
         BitSet taken = new BitSet();
-        if (hasFourDigits(text))
+        if (Texts.hasFourDigits(text) && hasAMarkInANumber(text))
             for (Pattern form : IN_FIGURES)
                 for (Matcher found = form.matcher(text); found.find(); )
                     new NamedDate(
@@ -126,11 +126,13 @@ public record NamedDate(int from, int to, int year, Month month, int day) {
         return dates;
     }
 
-    private static boolean hasFourDigits(String text) {
-        int digits = 0;
-        for (int at = 0; at < text.length() && digits < 4; at++)
-            digits = Character.isDigit(text.charAt(at)) ? digits + 1 : 0;
-        return digits == 4;
+    /** Each date in figures has one, and a year alone has none. */
+    private static boolean hasAMarkInANumber(String text) {
+        for (int at = 1; at + 1 < text.length(); at++)
+            if (Character.isDigit(text.charAt(at - 1))
+                    && "-_/.".indexOf(text.charAt(at)) >= 0
+                    && Character.isDigit(text.charAt(at + 1))) return true;
+        return false;
     }
 
     /** Unless one of its characters is {@code taken} by another. */

@@ -28,13 +28,13 @@ public final class NoteMonth {
 
     /** That of the innermost of the headings which has a date, or else of the name of the file; empty where that is no single month with its year. */
     public static Optional<YearMonth> of(String heading, String uri) {
-        if (YEAR.matcher(heading).find())
+        if (hasYear(heading))
             for (String part : Headings.split(heading).reversed()) {
                 List<NamedDate> dates = NamedDate.in(part);
                 if (dates.stream().anyMatch(date -> date.year() > 0)) return among(dates, part);
             }
         String name = uri.substring(uri.lastIndexOf('/') + 1);
-        if (!YEAR.matcher(name).find()) return Optional.empty();
+        if (!hasYear(name)) return Optional.empty();
         String words = JOINT.matcher(name).replaceAll(" ");
         return among(NamedDate.in(words), words);
     }
@@ -42,6 +42,10 @@ public final class NoteMonth {
     /** The time of a passage as exactly as it is known, such as {@code 2026-03-04T09:15} or {@code 2026-03}. */
     public static Optional<String> orExactTime(String heading, String uri) {
         return SaidAt.of(heading).map(SaidAt::time).or(() -> of(heading, uri).map(YearMonth::toString));
+    }
+
+    private static boolean hasYear(String text) {
+        return Texts.hasFourDigits(text) && YEAR.matcher(text).find();
     }
 
     private static Optional<YearMonth> among(List<NamedDate> dates, String text) {

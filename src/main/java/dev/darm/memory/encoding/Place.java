@@ -41,6 +41,9 @@ final class Place {
     private static final Pattern ANNOUNCEMENT = Pattern.compile(
             "(?i)(?:.*[.!?] )?[^.!?]{0,200}\\b(?:following|as follows|listed below|below are|folgende[nmrs]?|siguientes?|suivante?s?)\\b[^.!?]{0,200}[.!]");
 
+    /** Every announcement has one. */
+    private static final Literals ANNOUNCING = Literals.of("follow", "below", "folgende", "siguiente", "suivant");
+
     private static final int LONGEST_VALUE = 4;
 
     private static final Set<String> DEFINITE = StopWords.words(
@@ -145,7 +148,7 @@ final class Place {
 
     /** Whether {@code paragraph} ends with a sentence that a list completes: "The following are not supported." */
     static boolean announces(String paragraph) {
-        return ANNOUNCEMENT.matcher(paragraph).matches();
+        return ANNOUNCING.in(paragraph) && ANNOUNCEMENT.matcher(paragraph).matches();
     }
 
     /** "USD 1,200.50": a few words, none of them a verb. */

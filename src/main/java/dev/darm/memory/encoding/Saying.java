@@ -247,6 +247,7 @@ public final class Saying {
 
     /** {@code text} without accents. */
     static String plain(String text) {
+        if (Texts.ascii(text)) return text;
         return MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
                 .replaceAll("")
                 .replace('\u2019', '\'')

@@ -71,7 +71,7 @@ public final class Subject {
     private static String[] path(String uri) {
         return AgentSource.of(uri).isPresent()
                 ? new String[0]
-                : Document.text(uri).split("[/\\\\]");
+                : Document.text(uri).replace('\\', '/').split("/");
     }
 
     private static List<String> name(String uri) {

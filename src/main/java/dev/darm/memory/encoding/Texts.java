@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringTokenizer;
 
 /**
@@ -34,6 +35,46 @@ public final class Texts {
         StringTokenizer between = new StringTokenizer(text.strip(), SPACE);
         while (between.hasMoreTokens()) words.add(between.nextToken());
         return words;
+    }
+
+    /** The runs of letters and numbers in {@code text}, in lower case: the matches of {@code [\p{L}\p{N}]+}. */
+    public static List<String> lowerCaseWords(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        List<String> words = new ArrayList<>();
+        for (int at = 0; at < lower.length(); ) {
+            int end = wordEnd(lower, at);
+            if (end > at) words.add(lower.substring(at, end));
+            at = end + 1;
+        }
+        return words;
+    }
+
+    /** The first place from {@code from} on that is no letter or number; the length of {@code text} when there is none. */
+    static int wordEnd(String text, int from) {
+        int at = from;
+        while (at < text.length()) {
+            int c = text.codePointAt(at);
+            if (!isLetterOrNumber(c)) break;
+            at += Character.charCount(c);
+        }
+        return at;
+    }
+
+    private static boolean isLetterOrNumber(int c) {
+        if (c < 0x80) return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
+        return Character.isLetterOrDigit(c)
+                || Character.getType(c) == Character.LETTER_NUMBER
+                || Character.getType(c) == Character.OTHER_NUMBER;
+    }
+
+    /** Whether {@code \d{4}} is found, as it is wherever a year is. */
+    static boolean hasFourDigits(String text) {
+        int digits = 0;
+        for (int at = 0; at < text.length() && digits < 4; at++) {
+            char c = text.charAt(at);
+            digits = c >= '0' && c <= '9' ? digits + 1 : 0;
+        }
+        return digits == 4;
     }
 
     /** {@code text} with each run of white space as one blank: {@code replaceAll("\s+", " ")}. */

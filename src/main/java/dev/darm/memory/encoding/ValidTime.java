@@ -116,7 +116,7 @@ public record ValidTime(LocalDate first, LocalDate last) {
 
     /** Whether {@code text} has a number that may be a year. */
     public static boolean namesYear(String text) {
-        return FOUR_DIGITS.matcher(text).find();
+        return Texts.hasFourDigits(text) && FOUR_DIGITS.matcher(text).find();
     }
 
     /** Whether {@code text} has a word that may be a month. */

@@ -1,6 +1,8 @@
 package dev.darm.memory.index;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
@@ -21,6 +23,8 @@ final class SignPlanes {
 
     /** One for each dimension, so that a search reads only those that it goes by, each from end to end. */
     private final long[][] planes;
+
+    private final Scratch scratch = new Scratch();
 
     SignPlanes(int dimensions) {
         this.dimensions = dimensions;
@@ -86,8 +90,10 @@ final class SignPlanes {
             own[i] = query[used[i]] >> Byte.SIZE;
         }
         int width = Integer.SIZE - Integer.numberOfLeadingZeros(used.length);
-        long[][] bits = new long[Math.ceilDiv(width, LOW_BITS) * LOW_BITS][blocks];
-        long[] zero = new long[blocks];
+        scratch.begin(blocks);
+        long[][] bits = new long[Math.ceilDiv(width, LOW_BITS) * LOW_BITS][];
+        Arrays.setAll(bits, _ -> scratch.zeros());
+        long[] zero = scratch.zeros();
         // eight terms leave one carry, and these are the terms of the next three bits
         for (int low = 0; low < width; low += LOW_BITS) {
             int turns = terms.length / TOGETHER;
@@ -105,12 +111,12 @@ final class SignPlanes {
      * Adds where the eight {@code terms} from {@code at} on differ from {@code own} to the three bits of each row, and returns the carry. The compiler of a node
      * takes nothing out of a loop by itself, so all that is the same for each block stands before it.
      */
-    private static long[] add(long[][] terms, long[] own, int at, long[] ones, long[] twos, long[] fours) {
+    private long[] add(long[][] terms, long[] own, int at, long[] ones, long[] twos, long[] fours) {
         long[] t0 = terms[at], t1 = terms[at + 1], t2 = terms[at + 2], t3 = terms[at + 3];
         long[] t4 = terms[at + 4], t5 = terms[at + 5], t6 = terms[at + 6], t7 = terms[at + 7];
         long o0 = own[at], o1 = own[at + 1], o2 = own[at + 2], o3 = own[at + 3];
         long o4 = own[at + 4], o5 = own[at + 5], o6 = own[at + 6], o7 = own[at + 7];
-        long[] eights = new long[ones.length];
+        long[] eights = scratch.zeros();
         for (int block = 0; block < eights.length; block++) {
             long one = ones[block];
             long a = t0[block] ^ o0;
@@ -143,6 +149,26 @@ final class SignPlanes {
 
     private static long carry(long before, long a, long b) {
         return a & b | (a ^ b) & before;
+    }
+
+    /** The planes in which a search adds up, kept for the next: among 100,000 rows they would be half a megabyte of garbage each time. */
+    private static final class Scratch {
+
+        private final List<long[]> kept = new ArrayList<>();
+        private int blocks;
+        private int taken;
+
+        private void begin(int length) {
+            if (length != blocks) kept.clear();
+            blocks = length;
+            taken = 0;
+        }
+
+        private long[] zeros() {
+            if (taken == kept.size()) kept.add(new long[blocks]);
+            else Arrays.fill(kept.get(taken), 0);
+            return kept.get(taken++);
+        }
     }
 
     /** A number for each row: a plane for each of its bits, the lowest first. */
