@@ -25,6 +25,7 @@ import dev.darm.model.ModelTerms;
 import dev.darm.model.Prompt;
 import dev.darm.model.TextModel;
 import dev.darm.world.World;
+import dev.darm.world.shell.Dispatchers;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -213,16 +214,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case SearchedAgain again -> onSearchedAgain(again);
             case Feedback(String id, boolean good, boolean binding, ActorRef<Heeded> replyTo) ->
                 replyTo.tell(new Heeded(answered.heed(id, good, binding)));
-            case Read(Library.ToStudy document) ->
-                getContext()
-                        .watchWith(
-                                getContext()
-                                        .spawnAnonymous(Study.create(
-                                                document,
-                                                desk,
-                                                settings,
-                                                getContext().getSelf())),
-                                new StudyEnded(document));
+            case Read(Library.ToStudy document) -> study(document);
             // one that failed has told nobody; after another's answer this one changes nothing
             case StudyEnded(Library.ToStudy(var document, var previous, var replyTo)) ->
                 replyTo.tell(new Library.StudyResult(document.content(), false));
@@ -230,6 +222,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 replyTo.tell(new Encoded(encode(origin, candidates)));
         }
         return this;
+    }
+
+    private void study(Library.ToStudy document) {
+        var study = Study.create(document, desk, settings, getContext().getSelf());
+        getContext().watchWith(getContext().spawnAnonymous(study, Dispatchers.STUDY), new StudyEnded(document));
     }
 
     /** The day that is asked for. */

@@ -14,6 +14,6 @@ public final class AgentWire implements WireTypes {
 
     @Override
     public List<Class<?>> classes() {
-        return List.of(Backlog.Tell.class, Backlog.CountOf.class, FedNames.class);
+        return List.of(Backlog.Tell.class, Backlog.CountOf.class, FedNames.class, Backlog.AskedNearby.class);
     }
 }

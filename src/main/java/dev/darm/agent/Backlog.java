@@ -23,6 +23,7 @@ import dev.darm.memory.longterm.LongTermStatistics;
 import dev.darm.memory.shortterm.StmCounts;
 import dev.darm.memory.shortterm.StmShard;
 import dev.darm.memory.shortterm.StmShards;
+import dev.darm.world.Precedence;
 import dev.darm.world.Stages;
 import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
@@ -35,18 +36,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Knows how much the fleet has been fed and does not know yet, so that a node which holds no answer can say that one may be
  * on its way. A node counts what waits on it while something does, and tells the others; where nothing waits nothing is
- * counted or sent.
+ * counted or sent. While much waits, it has the nodes of this machine give way to questions.
  */
 public final class Backlog extends AbstractBehavior<Backlog.Command> {
 
     private static final ServiceKey<Command> KEY = ServiceKey.create(Command.class, "backlog");
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** With less to learn nobody gives way: a note that was just told should not wait for the questions of others. Chosen: about a second of work. */
+    private static final int MANY_CLAIMS = 200;
+
+    private static final int CLAIMS_OF_A_DOCUMENT = 20;
 
     public sealed interface Command {}
 
@@ -80,6 +87,17 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     /** From another node: how much of these documents waits here? */
     public record CountOf(FedNames fed, ActorRef<Tell> replyTo) implements Command, WireMessage {}
 
+    /** A question to this node has begun or ended while the fleet {@linkplain Precedence#isNeeded has much to learn}. */
+    public record Asked(boolean begun) implements Command {}
+
+    /** The same from another node; it counts where that runs on this machine. */
+    public record AskedNearby(String from, boolean begun) implements Command, WireMessage {
+        @Override
+        public String speaker() {
+            return from;
+        }
+    }
+
     private record AskPeer(String node, CountOf question) implements Command {}
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
@@ -91,6 +109,7 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private record Counted(@Nullable Count count, Optional<ActorRef<Waiting>> replyTo) implements Command {}
 
     private final String self;
+    private final Predicate<String> onThisMachine;
     private final ActorRef<Library.Command> library;
     private final StmShards shortTerm;
     private final ActorRef<LongTermMemory.Command> longTerm;
@@ -101,29 +120,32 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
     private final PeerGroup<Command> peers;
     private Load told = Load.NONE;
 
-    /** The backlog of the node {@code self}, whose memories these are. */
+    /** The backlog of the node {@code self}, whose memories these are; {@code machineOf} tells where a node runs. */
     public static Behavior<Command> create(
             String self,
+            UnaryOperator<String> machineOf,
             ActorRef<Library.Command> library,
             StmShards shortTerm,
             ActorRef<LongTermMemory.Command> longTerm,
             Optional<ActorRef<Consolidator.Command>> consolidator) {
         return Guard.before(
                 Command.class,
-                Behaviors.setup(context -> Behaviors.withTimers(
-                        timers -> new Backlog(context, timers, self, library, shortTerm, longTerm, consolidator))));
+                Behaviors.setup(context -> Behaviors.withTimers(timers ->
+                        new Backlog(context, timers, self, machineOf, library, shortTerm, longTerm, consolidator))));
     }
 
     private Backlog(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             String self,
+            UnaryOperator<String> machineOf,
             ActorRef<Library.Command> library,
             StmShards shortTerm,
             ActorRef<LongTermMemory.Command> longTerm,
             Optional<ActorRef<Consolidator.Command>> consolidator) {
         super(context);
         this.self = self;
+        this.onThisMachine = node -> !node.equals(self) && machineOf.apply(node).equals(machineOf.apply(self));
         this.peers = new PeerGroup<>(self, context);
         this.library = library;
         this.shortTerm = shortTerm;
@@ -166,8 +188,24 @@ public final class Backlog extends AbstractBehavior<Backlog.Command> {
                 if (!timers.isTimerActive(new Look())) timers.startSingleTimer(new Look(), EVERY);
             }
             case Counted(Count count, Optional<ActorRef<Waiting>> replyTo) -> onCounted(count, replyTo);
+            case Asked(boolean begun) -> {
+                announce(begun);
+                peers.names().stream()
+                        .filter(onThisMachine)
+                        .forEach(node -> peers.tell(node, new AskedNearby(self, begun)));
+            }
+            case AskedNearby(String from, boolean begun) -> {
+                if (onThisMachine.test(from)) announce(begun);
+            }
         }
+        Waiting all = outlook.waiting(world.nanoTime());
+        world.precedence().need((long) all.documents() * CLAIMS_OF_A_DOCUMENT + all.claims() >= MANY_CLAIMS);
         return this;
+    }
+
+    private void announce(boolean begun) {
+        if (begun) world.precedence().questionBegan();
+        else world.precedence().questionEnded();
     }
 
     private void onCounted(@Nullable Count count, Optional<ActorRef<Waiting>> replyTo) {

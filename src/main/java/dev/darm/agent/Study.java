@@ -149,6 +149,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     }
 
     private Behavior<Step> on(Step step) {
+        WorldExtension.of(getContext().getSystem()).precedence().giveWay();
         next();
         return switch (step) {
             case Known(LongTermMemory.Entries found) ->

@@ -76,7 +76,13 @@ record AgentActors(Agents agents, ActorRef<Backlog.Command> backlog) {
                 policy);
         Agents agents = Agents.spawn(context, ground.name(), AgentSettings.of(darm), desk);
         ActorRef<Backlog.Command> backlog = context.spawn(
-                Backlog.create(ground.name(), own.library(), own.shortTerm(), shared.longTerm(), shared.consolidator()),
+                Backlog.create(
+                        ground.name(),
+                        ground.config().cluster()::machineOf,
+                        own.library(),
+                        own.shortTerm(),
+                        shared.longTerm(),
+                        shared.consolidator()),
                 "backlog");
         own.library().tell(new Library.ReadBy(context.spawn(agents.readers(backlog), "readers")));
         Scheduler scheduler = context.getSystem().scheduler();

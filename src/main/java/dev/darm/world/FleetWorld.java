@@ -38,6 +38,7 @@ public final class FleetWorld implements World {
     private volatile Power power = Power.UNKNOWN;
     private double processor;
     private Deadline processorStands = Deadline.PASSED;
+    private final Precedence precedence = new FleetPrecedence();
     private final FleetWorkers workers = new FleetWorkers(Runtime.getRuntime().availableProcessors());
 
     /**
@@ -100,6 +101,11 @@ public final class FleetWorld implements World {
     @Override
     public Workers workers() {
         return workers;
+    }
+
+    @Override
+    public Precedence precedence() {
+        return precedence;
     }
 
     @Override

@@ -64,6 +64,11 @@ public interface World {
         return Workers.CALLER;
     }
 
+    /** Lets questions go before learning. */
+    default Precedence precedence() {
+        return Precedence.NONE;
+    }
+
     /** The version of this program, as nodes tell it each other. In a simulator it is always the same: its length counts in the time of a message. */
     default String version() {
         return "simulated";

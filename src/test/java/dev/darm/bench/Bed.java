@@ -77,11 +77,12 @@ final class Bed implements AutoCloseable {
         if (process.waitFor() != 0) throw new IOException(Files.readString(folder.resolve("darm.log")));
     }
 
-    private static ProcessBuilder launcher(String... arguments) {
+    private ProcessBuilder launcher(String... arguments) {
         List<String> command = new ArrayList<>(List.of("./darm"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("DARM_NO_BUILD", "1");
+        builder.environment().put("XDG_STATE_HOME", folder.toString());
         return builder;
     }
 
@@ -169,7 +170,7 @@ final class Bed implements AutoCloseable {
                         body.isEmpty()
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofString(body));
-        Path token = folder.resolve("data").resolve("token");
+        Path token = token();
         if (Files.isReadable(token))
             request.header("Authorization", "Bearer " + Files.readString(token).strip());
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
@@ -186,6 +187,24 @@ final class Bed implements AutoCloseable {
         for (int node = 0; node < size(); node++)
             total += status(node).path("counts").path(count).asLong();
         return total;
+    }
+
+    /** Feeds {@code documents} to the first node as a user does, and waits until all know them; how long that took. */
+    Duration learn(Path documents) throws IOException, InterruptedException {
+        long from = System.nanoTime();
+        darm(
+                "ingest",
+                "--wait",
+                "--node",
+                address(0),
+                "--token",
+                Files.readString(token()).strip(),
+                documents.toString());
+        return Duration.ofNanos(System.nanoTime() - from);
+    }
+
+    private Path token() {
+        return folder.resolve("data").resolve("token");
     }
 
     /** Feeds pages to one node in one request; how many were acknowledged. */

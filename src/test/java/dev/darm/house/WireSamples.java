@@ -118,6 +118,7 @@ final class WireSamples {
         for (BroadcastMessage message : broadcast()) both(all, message, new Broadcaster.FromPeer(message));
         all.add(new Backlog.CountOf(new FedNames(List.of("notes/")), anyone.unsafeUpcast()));
         all.add(new Backlog.Tell("beta", 2, 30, 600));
+        all.add(new Backlog.AskedNearby("beta", true));
         PowerFigures power = new PowerFigures(
                 "BATTERY", new TreeMap<>(Map.of("watts", new Power.Gauge(4.25, "hwmon ina219", TIME))));
         Vitals vitals = new Vitals("1.0", 0.25, 1L << 28, 1L << 36, 120, 7, 850, 6);

@@ -11,6 +11,8 @@ import dev.darm.memory.encoding.OllamaEncoder;
 import dev.darm.memory.encoding.Reranker.Task;
 import dev.darm.memory.encoding.WordPieces;
 import dev.darm.memory.index.Direction;
+import dev.darm.world.FleetPrecedence;
+import dev.darm.world.Precedence;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ import java.util.concurrent.Semaphore;
  * The server of a small language model on loopback. It reads one text at a time for vectors, more where processors are idle ({@link ReadAhead}), and some at a time with a question.
  *
  * <p>Sentence vectors, in the form of Ollama: {@code POST /api/embed} with {@code {"model", "input"}}, where the input is a text or a list of
- * them, gives {@code {"model", "embeddings": [[…]]}}. A request with a {@code "priority"} above 0 waits for those without one. With an {@code "encoding_format"} of {@code "int8"} a vector is the Base64 of a byte a coordinate. The latest {@value #CACHED} vectors are kept, for the nodes of a machine learn the same claims.
+ * them, gives {@code {"model", "embeddings": [[…]]}}. A request with a {@code "priority"} above 0 waits for those without one, and gives way to the reranker. With an {@code "encoding_format"} of {@code "int8"} a vector is the Base64 of a byte a coordinate. The latest {@value #CACHED} vectors are kept, for the nodes of a machine learn the same claims.
  *
  * <p>How likely passages answer a question, in the form of Jina and llama.cpp: {@code POST /v1/rerank} with {@code {"model", "query", "documents"}} gives
  * {@code {"model", "results": [{"index", "relevance_score"}]}}, the best first, with scores from 0 to 1. {@code POST /v1/updates} has the same form, and says how likely each
@@ -50,6 +52,7 @@ final class EncoderServer implements AutoCloseable {
     private final JsonServer http;
     private final ReadAhead ahead;
     private final ModelTurns turns = new ModelTurns();
+    private final Precedence precedence = new FleetPrecedence();
     private final StuckReadings stuck = new StuckReadings();
 
     /** Somebody waits for these, and the nodes can bear it for that moment. */
@@ -140,8 +143,13 @@ final class EncoderServer implements AutoCloseable {
                 .map(passage -> http.threads().submit(() -> judge(reader, question, passage)))
                 .toList();
         List<ObjectNode> results = new ArrayList<>();
-        for (Future<Double> one : judged)
-            results.add(JSON.createObjectNode().put("index", results.size()).put("relevance_score", result(one)));
+        precedence.questionBegan();
+        try {
+            for (Future<Double> one : judged)
+                results.add(JSON.createObjectNode().put("index", results.size()).put("relevance_score", result(one)));
+        } finally {
+            precedence.questionEnded();
+        }
         results.sort(Comparator.comparingDouble(
                 (ObjectNode one) -> -one.path("relevance_score").asDouble()));
         ObjectNode answer = JSON.createObjectNode().put("model", SentenceModel.NAME);
@@ -219,6 +227,7 @@ final class EncoderServer implements AutoCloseable {
         Hash key = Hash.of(text);
         Optional<byte[]> before = known(key);
         if (before.isPresent()) return before.get();
+        if (canWait) precedence.giveWay();
         turns.begin(canWait);
         try {
             // another node may have asked for it meanwhile

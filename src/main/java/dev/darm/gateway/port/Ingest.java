@@ -9,7 +9,9 @@ import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Format;
 import dev.darm.gateway.port.GatewayPort.Receipt;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.world.Precedence;
 import dev.darm.world.Stages;
+import dev.darm.world.shell.Dispatchers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -38,8 +40,10 @@ public final class Ingest {
     private static final Instant TOO_LATE = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final GatewaySettings settings;
+    private final Precedence precedence;
 
-    public Ingest(GatewaySettings settings) {
+    public Ingest(GatewaySettings settings, Precedence precedence) {
+        this.precedence = precedence;
         this.settings = settings;
     }
 
@@ -51,10 +55,12 @@ public final class Ingest {
             throw Refusal.badRequest("missing-field", "'documents' must be a list", BODY);
         List<JsonNode> nodes = new ArrayList<>();
         documents.forEach(nodes::add);
-        return Source.from(nodes).mapAsync(settings.documentsInFlight(), node -> {
-            if (!(node instanceof ObjectNode document)) return skipped("", "a document is not a JSON object");
-            return feed(port, document, "");
-        });
+        return Source.from(nodes)
+                .mapAsync(settings.documentsInFlight(), node -> {
+                    if (!(node instanceof ObjectNode document)) return skipped("", "a document is not a JSON object");
+                    return feed(port, document, "");
+                })
+                .async(Dispatchers.INTAKE);
     }
 
     /** The receipts of a stream of JSON lines, each as soon as it and all before it are settled. */
@@ -69,7 +75,8 @@ public final class Ingest {
                     case Lines.TooLong(long number, long size) ->
                         skipped("line " + number, "the line has " + size + " bytes; " + documentLimit());
                     case Lines.Whole(long number, byte[] whole) -> line(port, number, whole);
-                });
+                })
+                .async(Dispatchers.INTAKE);
     }
 
     private CompletionStage<Receipt> line(GatewayPort port, long number, byte[] bytes) {
@@ -81,6 +88,7 @@ public final class Ingest {
     }
 
     private CompletionStage<Receipt> feed(GatewayPort port, ObjectNode document, String where) {
+        precedence.giveWay();
         String uri = document.path("uri").asText(where);
         Feed feed;
         try {

@@ -181,6 +181,17 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<AnswerView> ask(String question, MemoryFilter filter, ModelTerms terms) {
+        return withPrecedence(answer(question, filter, terms));
+    }
+
+    /** Has learning give way until {@code reply} is there. */
+    private <T> CompletionStage<T> withPrecedence(CompletionStage<T> reply) {
+        if (!world.precedence().isNeeded()) return reply;
+        rooms.backlog().tell(new Backlog.Asked(true));
+        return reply.whenComplete((_, _) -> rooms.backlog().tell(new Backlog.Asked(false)));
+    }
+
+    private CompletionStage<AnswerView> answer(String question, MemoryFilter filter, ModelTerms terms) {
         long asked = world.nanoTime();
         ActorRef<Agent.Command> agent = rooms.agents().forTurn(turns.getAndIncrement());
         return gate.onceCaughtUp(() -> this.<Agent.Command, Answer>ask(
@@ -213,6 +224,10 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<FindsView> recall(String text, int most, boolean quick, MemoryFilter filter) {
+        return withPrecedence(finds(text, most, quick, filter));
+    }
+
+    private CompletionStage<FindsView> finds(String text, int most, boolean quick, MemoryFilter filter) {
         Care care = quick ? Care.quickFor(most) : Care.FULL;
         long asked = world.nanoTime();
         return gate.onceCaughtUp(() -> this.<Recall.Command, Found>ask(

@@ -34,6 +34,7 @@ import dev.darm.metrics.Meter;
 import dev.darm.world.Effect;
 import dev.darm.world.Unlikely;
 import dev.darm.world.World;
+import dev.darm.world.shell.Dispatchers;
 import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.util.List;
@@ -340,7 +341,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
     private void act(ConsolidatorOutput output) {
         switch (output) {
             case ConsolidatorOutput.FindEligible order -> scout(order);
-            case ConsolidatorOutput.Judge judge -> context.spawnAnonymous(Judgement.create(judge, sources(), toSelf));
+            case ConsolidatorOutput.Judge judge ->
+                context.spawnAnonymous(Judgement.create(judge, sources(), toSelf), Dispatchers.STUDY);
             case ConsolidatorOutput.Submit(ConsolidationRecord record) ->
                 around.ledger().tell(new Validator.Submit(record.payload(), submitted));
             case ConsolidatorOutput.Mark(ConsolidatorOutput.Standing standing, List<Hash> claims) ->

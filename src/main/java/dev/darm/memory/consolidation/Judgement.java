@@ -27,6 +27,7 @@ import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.FetchedPassage;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.NominationItem;
+import dev.darm.world.shell.WorldExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,6 +124,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     }
 
     private Behavior<Command> onCommand(Command command) {
+        WorldExtension.of(getContext().getSystem()).precedence().giveWay();
         return switch (command) {
             case PassageCame(Hash wanted, Optional<Passage> passage) -> {
                 reading.take(wanted, passage);
