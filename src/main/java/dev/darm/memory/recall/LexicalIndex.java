@@ -174,7 +174,7 @@ public final class LexicalIndex implements AutoCloseable {
      * The result of a search.
      *
      * @param ranked best first; of equal scores, the lower key first
-     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, and what may stand on an {@link AgendaQuery}
+     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, {@link NearbyLines}, and what may stand on an {@link AgendaQuery}
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
      * @param having how many memories have each term that was looked for
@@ -226,6 +226,7 @@ public final class LexicalIndex implements AutoCloseable {
         Dropped.thingChangedBy(claim, heading)
                 .ifPresent(thing -> document.add(new StringField(CHANGES, thing, Field.Store.NO)));
         MinutesIndex.add(document, heading, uri);
+        NearbyLines.add(document, uri, line);
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
         if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
@@ -245,6 +246,7 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Writes segments anew that hold words of what was removed, and deletes the old ones. */
     void purge() throws IOException {
+        refresh();
         merge();
         writer.forceMergeDeletes(true);
         writer.commit();
@@ -254,9 +256,7 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Does the merges that a search has left undone. */
     void merge() throws IOException {
-        if (!merges.areDue()) return;
-        writer.maybeMerge();
-        refresh();
+        if (merges.catchUp()) refresh();
     }
 
     private void refresh() throws IOException {
@@ -304,6 +304,7 @@ public final class LexicalIndex implements AutoCloseable {
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
             beside.addAll(leads(searcher, having.keySet(), among));
             beside.addAll(listed(searcher, question, among));
+            for (ScoreDoc near : NearbyLines.of(searcher, question, hits)) beside.add(key(reader, near.doc));
             return new Ranking(ranking, beside, weights(reader, sought), meant, having);
         } finally {
             searchers.release(searcher);

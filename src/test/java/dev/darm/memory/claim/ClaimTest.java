@@ -22,7 +22,7 @@ class ClaimTest {
     Arbitrary<String> texts() {
         return Arbitraries.oneOf(
                 Arbitraries.strings()
-                        .withChars(" \t\n\u000B\f\r\u001C\u001F.!;:,aZ9-")
+                        .withChars(" \t\n\u000B\f\r\u001C\u001F.!;:,aZ9-\u2013\u2014\u2018\u2019\u201C\u201D\u203A")
                         .ofMaxLength(12),
                 Arbitraries.strings().ascii().ofMaxLength(40));
     }

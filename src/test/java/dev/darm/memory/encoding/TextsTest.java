@@ -3,7 +3,9 @@ package dev.darm.memory.encoding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +16,7 @@ class TextsTest {
             "aaB9 \t\n\r\u000B\f\u0085\u2028\u2029\u00A0.,;:!?()[]\"'\u201C\u201D`*\u017F";
     private static final String OPENING = "(\"'\u201C";
     private static final String CLOSING = " \t\n\u000B\f\r.!;";
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
     @Test
     void equalsTheExpressions() {
@@ -25,6 +28,11 @@ class TextsTest {
             assertThat(Texts.withoutClosing(text, CLOSING)).isEqualTo(text.replaceAll("[\\s.!;]+$", ""));
             assertThat(Texts.withoutClosing(text, ",;:)")).isEqualTo(text.replaceAll("[,;:)]+$", ""));
             assertThat(Texts.ascii(text)).isEqualTo(text.chars().allMatch(c -> c < 0x80));
+            assertThat(Texts.lowerCaseWords(text))
+                    .isEqualTo(WORD.matcher(text.toLowerCase(Locale.ROOT))
+                            .results()
+                            .map(MatchResult::group)
+                            .toList());
             if (!text.isBlank())
                 assertThat(Texts.words(text)).isEqualTo(List.of(text.strip().split("\\s+")));
         }
