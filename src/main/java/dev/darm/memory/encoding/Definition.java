@@ -22,8 +22,15 @@ record Definition(String term, int indent, int inset, List<String> lines) {
     /** A line of a manual page that is so long was filled with words. */
     private static final int FILLED = 60;
 
-    /** A term, and a gap before its explanation. */
-    private static final Pattern BESIDE = Pattern.compile("^(-\\S.{0,60}?|\\S{1,24})\\s{2,}(?=\\S)");
+    /** How much further in than its term a manual page sets an explanation, unless it says otherwise. */
+    private static final int USUAL_INSET = 7;
+
+    /** A word that leaves one or two blanks of that room. With a capital it may begin a sentence. */
+    private static final Pattern TIGHT = Pattern.compile("(?!\\p{Lu}\\p{Ll})\\S{4}(?:\\w |\\S\\w) \\p{L}");
+
+    /** A term, and a gap before its explanation; behind a code there may be a dash. */
+    private static final Pattern BESIDE =
+            Pattern.compile("^(-\\S.{0,60}?|\\S{1,24})(?:(?<=^\\d{1,3})\\s{2,}- |\\s{2,})(?=\\S)");
 
     /** A gap that justified prose does not have. */
     private static final int WIDE_GAP = 3;
@@ -40,7 +47,7 @@ record Definition(String term, int indent, int inset, List<String> lines) {
         int inset = terms < lines.size() ? BlockMarks.indent(lines.get(terms)) : indent;
         int column = terms == 1 ? explanation(first, inset - indent) : 0;
         if (column > 0) {
-            String term = first.substring(0, column).strip();
+            String term = first.substring(0, column).strip().replaceFirst("(?<=^\\d{1,3}) +-$", "");
             return Optional.of(new Definition(
                     term, indent, indent + column, prose(term + ": " + first.substring(column), lines, 1)));
         }
@@ -50,6 +57,23 @@ record Definition(String term, int indent, int inset, List<String> lines) {
                 .replaceAll("\\s+", " ")
                 .replaceFirst(":$", "");
         return Optional.of(new Definition(term, indent, inset, prose(term + ":", lines, terms)));
+    }
+
+    /**
+     * The entry of one {@code line} in a manual page whose term all but fills the room for it: "lcase  change to lower case".
+     *
+     * @param open the entries under which the reading is: one blank tells of an entry only behind another
+     */
+    static Optional<Definition> tight(String line, List<Definition> open) {
+        String text = line.strip();
+        if (!TIGHT.matcher(text).lookingAt()) return Optional.empty();
+        int indent = BlockMarks.indent(line);
+        String term = text.substring(0, USUAL_INSET).strip();
+        boolean listed = open.stream().anyMatch(one -> one.indent == indent && one.inset == indent + USUAL_INSET);
+        return listed || term.length() + 1 < USUAL_INSET
+                ? Optional.of(new Definition(
+                        term, indent, indent + USUAL_INSET, List.of(term + ": " + text.substring(USUAL_INSET))))
+                : Optional.empty();
     }
 
     /** Whether {@code line} is a whole entry, as each line of a list of exit codes is. */

@@ -43,6 +43,8 @@ final class PlainPassages {
     /** A word that the end of a line cuts in two, by a hyphen that is nothing else. */
     private static final Pattern HYPHENATED = Pattern.compile("(\\p{L})[\\u2010\\u00AD]\\n(\\s*)(\\p{L}+[.,;:)]?)");
 
+    private static final Pattern CODE_OF_A_LIST = Pattern.compile(" ++\\d{1,3} {3,}+\\S");
+
     private static final Pattern PLAIN_WORD =
             Pattern.compile("[(\"'\u201C\u2018]?\\p{L}[\\p{L}\\p{M}'\u2019\u2010-]*+[.,;:!?)\"'\u201D]*");
     private static final Pattern UNCLOSED = Pattern.compile("[\\p{L}\\p{N}]\\)?\\z");
@@ -208,6 +210,10 @@ final class PlainPassages {
     /** @param indent of the paragraph before */
     private boolean nextEntry(int at, int indent) {
         String line = lines.get(at);
+        if (manual
+                && indent(line) > indent
+                && leadsIn(at)
+                && CODE_OF_A_LIST.matcher(line).lookingAt()) return true;
         if (!hasTerms || indent(line) > indent || BlockMarks.listMark(line.strip()) > 0) return false;
         return indent(line) < indent(lines.get(at - 1))
                 || Definition.fillsLine(lines.get(at - 1))
@@ -224,6 +230,8 @@ final class PlainPassages {
         int indent = indent(lines.get(from));
         List<DrawnTable.Row> columns = manual ? SpacedTable.rows(lines, from) : List.of();
         if (!columns.isEmpty()) return table(from, columns, columns.getLast().at() + 1);
+        Optional<Definition> tight =
+                manual && to == from + 1 ? Definition.tight(lines.get(from), terms) : Optional.empty();
         terms.removeIf(term -> term.indent() >= indent);
         if (restructured && lines.get(from).strip().equals(BEFORE_CODE))
             return leadIn(BEFORE_CODE, from, from + 1, indent);
@@ -234,8 +242,9 @@ final class PlainPassages {
         boolean nests = hasTerms && terms.size() < MOST_TERMS;
         Optional<Definition> entry = nests
                 ? Definition.of(lines.subList(from, to).stream()
-                        .filter(line -> !line.isBlank())
-                        .toList())
+                                .filter(line -> !line.isBlank())
+                                .toList())
+                        .or(() -> tight)
                 : Optional.empty();
         int next = behindBlank(lines, to);
         if (entry.isEmpty()

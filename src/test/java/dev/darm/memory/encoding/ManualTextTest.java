@@ -206,4 +206,33 @@ class ManualTextTest {
             assertThat(claims(name, String.join("\n", lines)))
                     .allSatisfy(claim -> assertThat(claim.source().line()).isBetween(1, lines.size()));
     }
+
+    @Test
+    void termsThatFillTheirColumnAndCodesRightBelowTheirLeadInAreEntries() {
+        List<String> texts = texts("wick.txt", """
+                WICK(1)                 User Commands                 WICK(1)
+
+                MODES
+                       amber  from white to yellow
+
+                       steady keep the flame from flickering
+
+                       Always trim the wick before use.
+
+                EXIT CODE
+                       The exit code is one of these:
+                            0    - The lamp burns
+                            2    - The lamp burns, and its tank should
+                                   be filled
+                            128  - The glass is cracked
+                """);
+
+        assertThat(String.join("\n", texts))
+                .contains(
+                        "amber: from white to yellow.",
+                        "steady: keep the flame",
+                        "Always trim",
+                        "2: The lamp burns, and its tank should be filled.",
+                        "128: The glass is cracked.");
+    }
 }
