@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Portion;
+import dev.darm.memory.recall.Trouble;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
             return done ? Optional.empty() : Optional.of(Portion.Answers.ALL);
         }
         if (!found.unread()) return Optional.empty();
-        if (forModel) return Optional.of(Portion.Answers.ALL);
+        if (forModel || Trouble.isToldBy(found.question(timely.question()))) return Optional.of(Portion.Answers.ALL);
         return LiteralAnswer.is(direct, timely.question(), timely.found())
                 ? Optional.empty()
                 : Optional.of(Portion.Answers.BEST);

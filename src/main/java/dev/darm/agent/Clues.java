@@ -359,7 +359,7 @@ final class Clues {
     }
 
     /** The cosine of the sentence vectors. A claim that was just learned has none yet, and lies the nearer the likelier the reranker finds it. */
-    private static double meaning(Candidate candidate) {
+    static double meaning(Candidate candidate) {
         if (candidate.meaning() != 0) return candidate.meaning();
         return candidate.likely().isEmpty()
                 ? UNREAD_MEANING

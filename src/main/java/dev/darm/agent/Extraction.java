@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inference without a model: of the candidates, the one claim that most likely answers the question, verbatim; or, where that is not likely
- * enough, what comes nearest; or nothing. {@link Ranker} judges.
+ * enough, what comes nearest; or nothing. {@link Ranker} judges, or {@link Remedies}.
  */
 public final class Extraction {
 
@@ -189,7 +189,7 @@ public final class Extraction {
                     "Memory holds nothing on " + listed(question.words().values()) + ".",
                     List.of(),
                     0);
-        Ranker.Judgement judged = Ranker.shipped().judge(question, candidates, weights);
+        Ranker.Judgement judged = Remedies.judge(question, candidates, weights);
         Revision now = revision(question, judged);
         // "moved to Gotha" lacks the verb of "Where does she live?", and answers as surely as what it ends
         boolean ended = judged.answers() >= caution
@@ -201,9 +201,14 @@ public final class Extraction {
             if (!now.older().isEmpty() && leavesItToANeighbour(question, now.latest(), current))
                 current.remove(now.latest());
             now.otherwise().forEach(dissent -> current.remove(dissent.candidate()));
-            Ranker.Judgement again = Ranker.shipped().judge(question, current, weights);
+            Ranker.Judgement again = Remedies.judge(question, current, weights);
             judged = new Ranker.Judgement(
-                    again.ranked(), now.among(again.nearest()), again.answers(), again.near(), again.disagreement());
+                    again.ranked(),
+                    now.among(again.nearest()),
+                    again.answers(),
+                    again.near(),
+                    again.disagreement(),
+                    again.byTopic());
         }
         List<String> missing = missing(question, candidates);
         Candidate best = judged.ranked().getFirst().candidate();
@@ -225,7 +230,7 @@ public final class Extraction {
                     shown ? judged.nearest() : List.of(),
                     judged.answers());
         }
-        if (judged.answers() < caution || !new Fit(question).mayAnswer(best) || !vouchedFor(question, best))
+        if (judged.answers() < caution || !fits(question, best, judged.byTopic()))
             return unsupported(question, missing, judged);
         Revision told = ended ? now : now.beside(best);
         return new Supported(
@@ -277,6 +282,11 @@ public final class Extraction {
                                 && fit.kind(one.claim().text()) == Kinds.Finding.THERE);
     }
 
+    private static boolean fits(Question question, Candidate best, boolean byTopic) {
+        Fit fit = new Fit(question);
+        return byTopic ? fit.states(best.claim().text()) : fit.mayAnswer(best) && vouchedFor(question, best);
+    }
+
     /** A claim with no word of the question answers only where the reranker says so: a serial number is no password. */
     private static boolean vouchedFor(Question question, Candidate best) {
         if (best.likely().isEmpty() || best.likely().getAsDouble() >= LEAST_LIKELY) return true;
@@ -293,7 +303,7 @@ public final class Extraction {
                 unsupported(
                         question,
                         missing(question, found.candidates()),
-                        Ranker.shipped().judge(question, found.candidates(), found.weights())));
+                        Remedies.judge(question, found.candidates(), found.weights())));
     }
 
     /**

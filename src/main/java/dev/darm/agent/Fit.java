@@ -118,6 +118,7 @@ final class Fit {
 
     private final Question question;
     private final Kinds kinds;
+    private final List<Transfer> transfers;
     private final ContactDetails details;
     private final boolean negated;
     private final boolean yesOrNo;
@@ -134,6 +135,7 @@ final class Fit {
         this.question = question;
         this.kinds = Kinds.askedFor(question);
         this.details = new ContactDetails(question.text());
+        this.transfers = Transfer.askedBy(question.text());
         this.negated = negated(question.turns())
                 && negated(
                         Question.turning(DENIES_NOTHING.matcher(question.text()).replaceAll(" ")));
@@ -170,7 +172,7 @@ final class Fit {
      */
     boolean mayAnswer(Candidate candidate) {
         String text = candidate.claim().text();
-        if (onlyAsks(text) || isLeftBlank(text) || TITLE.matcher(text.strip()).matches()) return false;
+        if (!states(text)) return false;
         if (negated
                 && !negated(Question.turning(text))
                 && !DENYING.matcher(text).find()
@@ -185,6 +187,13 @@ final class Fit {
                 || isDatedByItsLog(candidate)
                 || isOfItsRelease(candidate)
                 || kinds.isToldInSmallWords(text);
+    }
+
+    /** Whether {@code text} is no question, no title and no blank of a form. */
+    boolean states(String text) {
+        return !onlyAsks(text)
+                && !isLeftBlank(text)
+                && !TITLE.matcher(text.strip()).matches();
     }
 
     /** Whether it ends with a question, and what it states before that has no more of the words that are asked for: a message may tell first, and ask then. */
@@ -217,7 +226,11 @@ final class Fit {
 
     /** Whether a claim holds after what the question wants before, or above what it wants below. A yes or no may follow from that. */
     boolean isOnTheOtherSide(String claim) {
-        return !yesOrNo && Cases.takeOtherSides(question.text(), claim);
+        return !yesOrNo && Cases.takeOtherSides(question.text(), claim) || goesTheOtherWay(claim);
+    }
+
+    private boolean goesTheOtherWay(String claim) {
+        return transfers.stream().anyMatch(one -> one.isReversedIn(claim));
     }
 
     /** "The treasurer keeps the books" does not tell who the treasurer is. */
@@ -268,8 +281,9 @@ final class Fit {
                 : Terms.informative(EverydayWords.of(language).withoutIdle(text), language);
     }
 
-    /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, else 0. */
+    /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, −1 for the opposite {@link Transfer}, else 0. */
     double defined(Candidate candidate) {
+        if (goesTheOtherWay(candidate.claim().text())) return -1;
         if (kinds.asksForAWay()) return does(candidate);
         if (tellsTheDoing(candidate.claim().text())) return 1;
         return definition ? defines(candidate.claim().text()) : 0;

@@ -115,7 +115,7 @@ public final class ModelInference {
 
     private static List<Candidate> best(String text, Found.Context context, List<Candidate> without) {
         Set<Hash> read = without.stream().map(one -> one.claim().id()).collect(Collectors.toSet());
-        return Ranker.shipped().judge(context.question(text), context.candidates(), context.weights()).ranked().stream()
+        return Remedies.judge(context.question(text), context.candidates(), context.weights()).ranked().stream()
                 .map(Ranker.Ranked::candidate)
                 .filter(one -> !read.contains(one.claim().id()) && one.standing() != Standing.QUARANTINED)
                 .filter(one -> !overrides(one))

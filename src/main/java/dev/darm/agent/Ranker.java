@@ -44,7 +44,7 @@ final class Ranker {
     private static final double PLAIN_FOCUS = 0.34;
 
     /** How likely a claim answers at most that lacks a number or an option of the question (node 1 is not node 2) or much else of it, or that the heads voted against. Chosen. */
-    private static final double DOUBTFUL = 0.3;
+    static final double DOUBTFUL = 0.3;
 
     /** The lead, in logits, that what only agents say needs to go before what a document says. Chosen. */
     private static final double TOLD = 1;
@@ -91,8 +91,15 @@ final class Ranker {
      * @param near how likely one of the best {@value #SHOWN} does, 0 to 1
      * @param disagreement the standard deviation, 0 to 0.5, of what the judges say who learned apart from each other: the uncertainty of an ensemble
      *     (Lakshminarayanan et al. 2017)
+     * @param byTopic whether it is one of {@link Remedies}, whose best claim need have nothing in common with the question
      */
-    record Judgement(List<Ranked> ranked, List<Candidate> nearest, double answers, double near, double disagreement) {}
+    record Judgement(
+            List<Ranked> ranked,
+            List<Candidate> nearest,
+            double answers,
+            double near,
+            double disagreement,
+            boolean byTopic) {}
 
     private static final class Shipped {
         static final Ranker RANKER = read();
@@ -136,7 +143,7 @@ final class Ranker {
 
     /** @param weights how much each informative term tells, 0 and above; a term without one counts 1 */
     Judgement judge(Question question, List<Candidate> candidates, Map<String, Double> weights) {
-        if (candidates.isEmpty()) return new Judgement(List.of(), List.of(), 0, 0, 0);
+        if (candidates.isEmpty()) return new Judgement(List.of(), List.of(), 0, 0, 0, false);
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
         Evidence evidence = together.evidence();
@@ -176,7 +183,8 @@ final class Ranker {
                         : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,
                 sigmoid(opinion.near + defines[best]),
                 // an entry is not chosen by what the judges say
-                together.isEntry(best) ? 0 : deviation(judges.build().toArray()));
+                together.isEntry(best) ? 0 : deviation(judges.build().toArray()),
+                false);
     }
 
     private static double deviation(double[] values) {
@@ -261,7 +269,7 @@ final class Ranker {
     }
 
     /** Whether the heads voted against it: such a claim never goes before one that they agreed on, and is no sure answer. */
-    private static boolean rejected(Candidate candidate) {
+    static boolean rejected(Candidate candidate) {
         return candidate.standing() == LongTermEntry.Standing.QUARANTINED;
     }
 

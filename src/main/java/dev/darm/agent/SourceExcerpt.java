@@ -7,15 +7,17 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PageMarks;
 import dev.darm.memory.encoding.Secrets;
+import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, or the rest of a list.
+ * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, the rest of a list, or of a {@link HelpTopic}.
  * One step alone may be the dangerous one.
  *
  * @param text as it was read, without markup and without what looks like a password; a line with an ellipsis stands where its section has more
@@ -53,6 +55,11 @@ public record SourceExcerpt(String text, List<Hash> claims) {
         return asksHow(question) || SOME_ITEMS.matcher(answer).find();
     }
 
+    /** Whether an answer below {@code heading} in the document {@code uri} is shown with all of its topic. */
+    public static boolean isOfATopic(String question, String uri, String heading) {
+        return HelpTopic.of(uri, heading).isWantedBy(Question.of(question));
+    }
+
     private static boolean asksHow(String question) {
         return Kinds.asksForAWay(question) || STEPS_ASKED.matcher(question).find();
     }
@@ -76,8 +83,12 @@ public record SourceExcerpt(String text, List<Hash> claims) {
             part = within;
         }
         if (at < 0) return Optional.empty();
-        Optional<Span> span =
-                asksHow(question) || part || leadsToCode(document, at) ? procedure(document, at) : list(document, at);
+        Passage own = document.get(at);
+        Optional<Span> span = isOfATopic(question, own.uri(), own.heading()) ? topic(document, at) : Optional.empty();
+        if (span.isEmpty())
+            span = asksHow(question) || part || leadsToCode(document, at)
+                    ? procedure(document, at)
+                    : list(document, at);
         if (span.isEmpty()) span = withWhatItLeadsIn(document, at);
         return (part ? Optional.of(span.orElse(new Span(at, at + 1, false, false))) : span)
                 .map(found -> shown(document, found, passages));
@@ -132,6 +143,28 @@ public record SourceExcerpt(String text, List<Hash> claims) {
                 || !isInSection(document.get(at + 1), own)
                 || document.get(at + 1).text().length() > MOST_CHARS) return Optional.empty();
         return Optional.of(new Span(at, end, false, end < document.size() && isInSection(document.get(end), own)));
+    }
+
+    /** As much of the topic as there is room for, to both sides in turn; empty where it says no more than the answer. */
+    private static Optional<Span> topic(List<Passage> document, int at) {
+        Passage own = document.get(at);
+        HelpTopic topic = HelpTopic.of(own.uri(), own.heading());
+        IntPredicate within = other -> other >= 0
+                && other < document.size()
+                && topic.isOneWith(HelpTopic.of(own.uri(), document.get(other).heading()));
+        int first = at;
+        int end = at + 1;
+        int room = MOST_CHARS - own.text().length();
+        for (int before = 0; before < end - first; ) {
+            before = end - first;
+            if (within.test(first - 1) && document.get(first - 1).text().length() <= room)
+                room -= document.get(--first).text().length();
+            if (within.test(end) && document.get(end).text().length() <= room)
+                room -= document.get(end++).text().length();
+        }
+        return end - first > 1 || ClaimExtractor.extract(own).size() > 1
+                ? Optional.of(new Span(first, end, within.test(first - 1), within.test(end)))
+                : Optional.empty();
     }
 
     private static Optional<Span> list(List<Passage> document, int at) {

@@ -57,11 +57,10 @@ final class QuizBench {
             int[] glanced = {0};
             Consumer<Quiz.Asked> each = asked -> {
                 long from = System.nanoTime();
-                Ranker.Judgement judged = Ranker.shipped()
-                        .judge(
-                                asked.found().question(asked.question()),
-                                asked.found().candidates(),
-                                asked.found().weights());
+                Ranker.Judgement judged = Remedies.judge(
+                        asked.found().question(asked.question()),
+                        asked.found().candidates(),
+                        asked.found().weights());
                 nanos[0] += System.nanoTime() - from;
                 if (asked.isLiteral(USUAL_CAUTION)) literal[0]++;
                 else if (asked.unread().unread()

@@ -304,7 +304,7 @@ final class RankerTraining {
         }
     }
 
-    private static void write(ObjectNode to, Ranker.Logistic logistic, List<String> names) {
+    static void write(ObjectNode to, Ranker.Logistic logistic, List<String> names) {
         write(to.put("bias", round(logistic.bias())), logistic.weights(), names);
     }
 

@@ -183,4 +183,16 @@ class SourceExcerptTest {
         assertThat(around("What feeds the cistern?", "winter: …", text).orElseThrow())
                 .endsWith("made of copper.");
     }
+
+    @Test
+    void aCureComesWithItsTroubleAndNoOther() {
+        assertThat(around("could not claim interface", "dialout", RemediesTest.PAGE)
+                        .orElseThrow())
+                .containsSubsequence("could not claim interface", "Add your account")
+                .doesNotContain("pump");
+        assertThat(around("the pump does not start", "reset button", RemediesTest.PAGE)
+                        .orElseThrow())
+                .containsSubsequence("stays silent", "reset button")
+                .doesNotContain("dialout", "filter");
+    }
 }

@@ -89,8 +89,12 @@ final class SurroundingsViews {
         if (first.isEmpty()) return NONE;
         // what comes nearest is shown with its code, but not with its list
         String said = answer.abstained() ? answer.nearest().getFirst().text() : answer.text();
-        if (!SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)) return NONE;
         SourceRef source = first.get();
+        String heading = answer.abstained()
+                ? answer.nearest().getFirst().heading()
+                : answer.mentions().getFirst().heading();
+        if (!SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)
+                && !SourceExcerpt.isOfATopic(question, source.uri(), heading)) return NONE;
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
         Optional<Document> read = citations.document(source.uri());
         return (read.isPresent() ? CompletableFuture.completedStage(read) : documents.current(source.uri()))

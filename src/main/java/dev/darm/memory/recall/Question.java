@@ -233,9 +233,10 @@ public record Question(
                 && sameOrder(claim.said());
     }
 
-    /** Whether this asks what or which, and {@code claim} has no informative word beyond its own. */
+    /** Whether this asks what or which, and {@code claim} has no informative word beyond its own; or tells of a {@link Trouble} that {@code claim}, which has all its words, may only quote. */
     boolean isEchoedBy(String claim) {
-        return ASKING.matcher(normalised).lookingAt() && words.keySet().containsAll(Terms.informative(claim));
+        return Trouble.isToldBy(this)
+                || ASKING.matcher(normalised).lookingAt() && words.keySet().containsAll(Terms.informative(claim));
     }
 
     private boolean sameOrder(Collection<String> others) {

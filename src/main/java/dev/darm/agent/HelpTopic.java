@@ -1,0 +1,70 @@
+package dev.darm.agent;
+
+import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Trouble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A section of a FAQ, a runbook or a page for troubleshooting: one question or trouble, with all that is said to it.
+ *
+ * @param headings outermost first, without dates, and without labels such as "Symptom" and "Fix" and what stands below these
+ */
+record HelpTopic(String uri, List<String> headings) {
+
+    static final String SYMPTOM = "symptoms?|problem|issue|error(?: message)?|description|question|q|impact";
+    static final String REMEDY =
+            "(?:(?:possible|likely|common|root|quick) )?(?:causes?|reasons?|fix(?:es)?|solutions?)(?: \\d)?|resolution|workarounds?|remedy|mitigation|answer|a|meaning|explanation|how to fix(?: it)?|what to do";
+
+    private static final Pattern LABEL =
+            Pattern.compile("(?i)(?:" + SYMPTOM + "|" + REMEDY + "|diagnosis|note|warning|tip|example):?");
+
+    private static final Pattern PAGE = Pattern.compile(
+            "(?i)troubleshoot|(?<!\\p{L})faqs?(?!\\p{L})|asked.questions|(?:known|common).(?:issues|problems|errors|questions)|runbook");
+
+    static HelpTopic of(Candidate claim) {
+        return of(claim.sources().getFirst().uri(), claim.heading());
+    }
+
+    static HelpTopic of(String uri, String heading) {
+        List<String> headings = new ArrayList<>();
+        for (String part : Headings.split(heading)) {
+            if (!headings.isEmpty() && LABEL.matcher(part).matches()) break;
+            if (!part.isBlank()
+                    && SaidAt.of(part).filter(said -> said.time().equals(part)).isEmpty()) headings.add(part);
+        }
+        return new HelpTopic(uri, headings);
+    }
+
+    /** Whether its page is of such a kind, or a heading is a question or a trouble. An option of a manual is neither. */
+    boolean helps() {
+        return hasAQuestion()
+                || PAGE.matcher(uri.substring(uri.lastIndexOf('/') + 1)).find()
+                || headings.stream()
+                        .anyMatch(one -> PAGE.matcher(one).find() || !one.startsWith("-") && Trouble.isNamedBy(one));
+    }
+
+    /** Whether who asks {@code question} wants all that it says. */
+    boolean isWantedBy(Question question) {
+        return Trouble.mayBeToldBy(question) ? helps() : hasAQuestion() && !Trouble.asksForAFact(question);
+    }
+
+    boolean hasAQuestion() {
+        return headings.stream().anyMatch(one -> one.endsWith("?"));
+    }
+
+    /** Whether both are one, or one lies right within the other: the lead-in of a list is a heading too. A whole page of topics is none. */
+    boolean isOneWith(HelpTopic other) {
+        if (headings.size() > other.headings.size()) return other.isOneWith(this);
+        if (!uri.equals(other.uri) || !headings.equals(other.headings.subList(0, headings.size()))) return false;
+        if (headings.size() == other.headings.size()) return true;
+        return !headings.isEmpty()
+                && !PAGE.matcher(headings.getLast()).find()
+                && (headings.size() > 1 || hasAQuestion() || Trouble.isNamedBy(headings.getLast()))
+                && hasAQuestion() == other.hasAQuestion();
+    }
+}

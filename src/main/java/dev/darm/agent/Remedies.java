@@ -1,0 +1,127 @@
+package dev.darm.agent;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.WeightsFile;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Trouble;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The judge of what helps with a {@link Trouble}, or answers the question of a FAQ ({@code docs/decisions/0060-remedies.md}). The {@link Ranker} likes best the sentence that
+ * quotes the error, and takes the sentences of one {@link HelpTopic} for rivals. Two logistic regressions over {@link RemedySigns} say instead how likely a topic is the
+ * right one, and how likely a claim in it tells the cause or the cure. {@code bench/train-remedies.sh} makes their weights.
+ */
+final class Remedies {
+
+    /** So many words in a row are a quotation. */
+    static final int QUOTE = 3;
+
+    /** From there on the ranker's own answer stands, unless it may only repeat the trouble. The usual caution. */
+    private static final double SURE = 0.7;
+
+    /** "Error 41", "exit code 2", "E12". */
+    private static final Pattern CODE = Pattern.compile(
+            "\\b(?:(?i:error|code|status|errno|fault):? #?|(?=[EF]-?\\d))([A-Z]{0,3}-?\\d++)\\b(?!\\.\\d)");
+
+    private static final class Shipped {
+        static final JsonNode WEIGHTS = WeightsFile.beside(Remedies.class, "remedies.json");
+    }
+
+    /** How likely the topic of {@code option} is the right one, and its claim answers; 0 to 1. */
+    private record Weighed(RemedySigns.Option option, double topic, double answers) {}
+
+    private Remedies() {}
+
+    /** The judgement of the ranker, or that of this judge where it is the better one. */
+    static Ranker.Judgement judge(Question question, List<Candidate> candidates, Map<String, Double> weights) {
+        Ranker.Judgement usual = Ranker.shipped().judge(question, candidates, weights);
+        if (!areAskedFor(question, usual)
+                || usual.answers() >= SURE
+                        && helpsByItself(usual.ranked().getFirst().candidate())) return usual;
+        JsonNode model = Shipped.WEIGHTS.path(Clues.wereRead(candidates) ? "reading" : "words");
+        List<Weighed> options = new RemedySigns(question, usual, weights)
+                .options().stream()
+                        .map(one -> weighed(one, model))
+                        .sorted(Comparator.comparingDouble(one -> -one.answers))
+                        .toList();
+        List<Candidate> claims = options.stream().map(one -> one.option.claim()).toList();
+        List<Ranker.Ranked> ranked = new ArrayList<>();
+        options.forEach(one -> ranked.add(new Ranker.Ranked(one.option.claim(), RemedySigns.logit(one.answers))));
+        usual.ranked().stream().filter(one -> !claims.contains(one.candidate())).forEach(ranked::add);
+        Weighed best = options.getFirst();
+        double most = isForAnother(question, best.option) ? Ranker.DOUBTFUL : 1;
+        return new Ranker.Judgement(
+                ranked,
+                claims.stream().limit(Ranker.SHOWN).toList(),
+                Math.min(most, best.answers),
+                Math.min(most, best.topic),
+                0,
+                true);
+    }
+
+    /** Whether the best of {@code usual} stands in a topic, or quotes the trouble. Not in chats and among the words of agents, which have no topics. */
+    static boolean areAskedFor(Question question, Ranker.Judgement usual) {
+        if (usual.ranked().isEmpty() || question.language() != Language.ENGLISH) return false;
+        Candidate best = usual.ranked().getFirst().candidate();
+        if (best.told()
+                || Ranker.rejected(best)
+                || best.said().filter(SaidAt::toTheMinute).isPresent()) return false;
+        if (!Trouble.mayBeToldBy(question))
+            return usual.answers() < SURE
+                    && !Trouble.asksForAFact(question)
+                    && HelpTopic.of(best).hasAQuestion();
+        String text = best.claim().text();
+        return HelpTopic.of(best).helps()
+                || Trouble.isToldBy(question) && Trouble.isIn(text) && RemedySigns.quoted(question, text) >= QUOTE;
+    }
+
+    /** Outside a topic, as in a manual, a sentence with the words of a trouble mostly explains it too. */
+    private static boolean helpsByItself(Candidate claim) {
+        return switch (RemedyWording.roleOf(claim)) {
+            case HELPS -> true;
+            case REPEATS -> false;
+            case UNKNOWN -> !HelpTopic.of(claim).helps();
+        };
+    }
+
+    private static Weighed weighed(RemedySigns.Option option, JsonNode model) {
+        double topic = probability(model, "topic", option.ofTopic());
+        return new Weighed(option, topic, topic * probability(model, "claim", option.own()));
+    }
+
+    private static double probability(JsonNode model, String name, Map<String, Double> signs) {
+        return Ranker.sigmoid(
+                Ranker.logistic(model, name, List.copyOf(signs.keySet())).score(numbers(signs)));
+    }
+
+    static double[] numbers(Map<String, Double> signs) {
+        return signs.values().stream().mapToDouble(Double::doubleValue).toArray();
+    }
+
+    /** Whether the claim or its topic is on another error code, or another case. Other numbers of a message are those of the asker's machine. */
+    private static boolean isForAnother(Question question, RemedySigns.Option option) {
+        String own = placed(option.claim());
+        if (Cases.differ(question.text(), own)) return true;
+        Set<String> told = codes(own);
+        if (told.isEmpty())
+            told = codes(option.topic().stream().map(Remedies::placed).collect(Collectors.joining("\n")));
+        return !told.isEmpty() && !told.containsAll(codes(question.text()));
+    }
+
+    private static String placed(Candidate claim) {
+        return claim.heading() + "\n" + claim.claim().text();
+    }
+
+    private static Set<String> codes(String text) {
+        return CODE.matcher(text).results().map(code -> code.group(1)).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,127 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.cli.encoder.Sentences;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Trouble;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RemediesTest {
+
+    static final String PAGE = """
+            # Troubleshooting
+
+            ## Serial adapters
+
+            You may see the following error:
+
+            ```
+            wickd: error: could not claim interface on ttyUSB0
+            ```
+
+            Add your account to the group `dialout` and log in again.
+
+            ## The pump does not start
+
+            **Symptom:** The pump stays silent when the timer switches on.
+
+            **Fix:** Press the red reset button below the motor cover for five seconds.
+
+            ## Error 41 on the display
+
+            Replace the inlet filter, because it is clogged.
+
+            ## Certificate problems
+
+            Fatal: handshake with the relay failed.
+
+            This usually happens when the clock of the device is behind.
+
+            Renewals are ordered by Ilse Brandt.
+            """;
+
+    private static AgentWithNotes reading;
+    private static AgentWithNotes byWords;
+
+    @BeforeAll
+    static void learn() throws IOException {
+        reading = new AgentWithNotes(Optional.of(new Sentences()));
+        byWords = new AgentWithNotes(Optional.empty());
+        for (AgentWithNotes agent : List.of(reading, byWords)) {
+            agent.learn("wick.md", PAGE);
+            agent.learn("clock.md", """
+                    # Clocks
+
+                    Use `tick --down` to set the wall clock from the master clock.
+
+                    Use `tick --up` to set the master clock from the wall clock.
+
+                    Run `jot flatten` to convert sketches to bitmaps.
+                    """);
+        }
+    }
+
+    @AfterAll
+    static void close() throws IOException {
+        reading.close();
+        byWords.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            wickd: error: could not claim interface on ttyUSB0 | dialout
+            how do I fix "could not claim interface"           | dialout
+            the pump does not start                            | reset button
+            Fatal: handshake with the relay failed.            | clock of the device
+            error 41 on the display, what now?                 | inlet filter
+            Who orders renewals?                               | Ilse Brandt
+            """)
+    void aTroubleGetsItsCauseOrCureAndNotItsOwnWords(String question, String wanted) throws IOException {
+        assertThat(reading.ask(question).text()).contains(wanted);
+        assertThat(byWords.ask(question).text()).contains(wanted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "error 43 on the display, what now?",
+                "wickd: error: the database is locked",
+                "How do I convert bitmaps to sketches?"
+            })
+    void theCureOfAnotherTroubleIsNoAnswer(String question) throws IOException {
+        assertThat(reading.ask(question).abstained()).isTrue();
+        assertThat(byWords.ask(question).abstained()).isTrue();
+    }
+
+    @Test
+    void aCopyIsNotMadeTheOtherWayRound() throws IOException {
+        assertThat(reading.ask("How do I set the master clock from the wall clock?")
+                        .text())
+                .contains("--up");
+        assertThat(reading.ask("How do I set the wall clock from the master clock?")
+                        .text())
+                .contains("--down");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Who fixed the error?",
+                "Which doors are not locked?",
+                "What happens if the backup fails?",
+                "What does --no-fail do?",
+                "Is the lift broken?"
+            })
+    void aQuestionForAFactTellsOfNoTrouble(String question) {
+        assertThat(Trouble.isToldBy(Question.of(question))).isFalse();
+    }
+}
