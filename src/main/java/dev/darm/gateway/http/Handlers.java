@@ -100,7 +100,7 @@ final class Handlers {
         this.chat = new ChatHandler(own, this::world, settings.maxQuestionSize());
         this.zone =
                 AgentSettings.of(system.settings().config().getConfig("darm")).zone();
-        this.ingest = new Ingest(settings, world().precedence());
+        this.ingest = new Ingest(settings, this::world);
         this.telling = new Telling(settings.rememberedAMinute());
     }
 

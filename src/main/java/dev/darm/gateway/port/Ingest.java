@@ -9,8 +9,8 @@ import dev.darm.gateway.port.GatewayPort.Feed;
 import dev.darm.gateway.port.GatewayPort.Format;
 import dev.darm.gateway.port.GatewayPort.Receipt;
 import dev.darm.memory.claim.AgentSource;
-import dev.darm.world.Precedence;
 import dev.darm.world.Stages;
+import dev.darm.world.World;
 import dev.darm.world.shell.Dispatchers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Documents in, receipts out, in the order in which they came. A document that cannot be taken is skipped with its
@@ -40,10 +41,10 @@ public final class Ingest {
     private static final Instant TOO_LATE = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final GatewaySettings settings;
-    private final Precedence precedence;
+    private final Supplier<World> world;
 
-    public Ingest(GatewaySettings settings, Precedence precedence) {
-        this.precedence = precedence;
+    public Ingest(GatewaySettings settings, Supplier<World> world) {
+        this.world = world;
         this.settings = settings;
     }
 
@@ -88,7 +89,7 @@ public final class Ingest {
     }
 
     private CompletionStage<Receipt> feed(GatewayPort port, ObjectNode document, String where) {
-        precedence.giveWay();
+        world.get().precedence().giveWay();
         String uri = document.path("uri").asText(where);
         Feed feed;
         try {

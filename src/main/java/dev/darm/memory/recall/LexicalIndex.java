@@ -34,6 +34,7 @@ import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiDocValues;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.ReaderUtil;
+import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermStates;
 import org.apache.lucene.index.TermsEnum;
@@ -119,7 +120,6 @@ public final class LexicalIndex implements AutoCloseable {
     private static final double RAM_MIB = 8;
     private static final FieldType WORDS = wordsType();
 
-    private final PostponedMerges merges = new PostponedMerges();
     private final IndexWriter writer;
     private final SearcherManager searchers;
     private boolean changed;
@@ -191,8 +191,7 @@ public final class LexicalIndex implements AutoCloseable {
         for (String file : directory.listAll()) directory.deleteFile(file);
         IndexWriterConfig config = new IndexWriterConfig()
                 .setOpenMode(IndexWriterConfig.OpenMode.CREATE)
-                .setMergeScheduler(merges)
-                .setMaxFullFlushMergeWaitMillis(0)
+                .setMergeScheduler(new SerialMergeScheduler())
                 // or a purge passes over segments of which less than a tenth was removed
                 .setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0))
                 .setRAMBufferSizeMB(RAM_MIB)
@@ -246,17 +245,10 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Writes segments anew that hold words of what was removed, and deletes the old ones. */
     void purge() throws IOException {
-        refresh();
-        merge();
         writer.forceMergeDeletes(true);
         writer.commit();
         refresh();
         writer.deleteUnusedFiles();
-    }
-
-    /** Does the merges that a search has left undone. */
-    void merge() throws IOException {
-        if (merges.catchUp()) refresh();
     }
 
     private void refresh() throws IOException {

@@ -105,7 +105,7 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                     index.purge();
                 }
                 case Await(ActorRef<Done> replyTo) -> replyTo.tell(Done.getInstance());
-                case Find(Search search) -> {
+                case Find(Search search) ->
                     searched.tell(new Searched(
                             search.ticket(),
                             Optional.of(index.search(
@@ -113,8 +113,6 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                                     search.depth(),
                                     search.among(),
                                     () -> searched.tell(new RecallMessage.Searching(search.ticket()))))));
-                    index.merge();
-                }
             }
         } catch (IOException e) {
             if (command instanceof Find(Search search)) searched.tell(new Searched(search.ticket(), Optional.empty()));

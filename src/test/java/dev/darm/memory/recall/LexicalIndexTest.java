@@ -304,18 +304,4 @@ class LexicalIndexTest {
         terms.forEach(term -> words.put(term, term));
         return new Question("", "", language, Question.Asks.THING, words, Set.of());
     }
-
-    @Test
-    void aSearchLeavesMergingForLater() throws IOException {
-        for (int i = 0; i < 40; i++) {
-            index.put(key(Tier.LTM, i), "Buoy " + i + " floats.", "", "a.md", i);
-            find("buoy");
-        }
-        int before = directory.listAll().length;
-
-        index.merge();
-
-        assertThat(directory.listAll().length).isLessThan(before / 2);
-        assertThat(find("buoy 17")).startsWith(key(Tier.LTM, 17));
-    }
 }
