@@ -9,6 +9,7 @@ import dev.darm.cli.deployment.Moment;
 import dev.darm.cli.deployment.NodeApi;
 import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Program;
+import dev.darm.cli.deployment.StaleTokens;
 import dev.darm.cli.deployment.Supervision;
 import dev.darm.cli.deployment.Target;
 import dev.darm.node.ExitCode;
@@ -106,6 +107,8 @@ final class UpCommand implements Callable<Integer> {
         GenesisCopies.keep(deployment);
         int nodes = deployment.nodes().size();
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
+        StaleTokens.of(deployment).ifPresent(out::println);
+        out.flush();
         Optional<JsonNode> status = new NodeApi(deployment.addresses(), deployment.token())
                 .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10));
         status.ifPresent(told -> LostVotes.of(deployment.contacts(), told).forEach(out::println));

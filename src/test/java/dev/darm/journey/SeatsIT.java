@@ -102,9 +102,12 @@ class SeatsIT {
                     .until(() ->
                             cluster.get(1, "/darm/status").path("step").asText().equals("follows"));
             assertThat(cluster.tell("validators", "leave", "node-3").err()).contains("node-2 runs and does not vote");
+            Path token = cluster.folder.resolveSibling("data").resolve("token");
+            Path aside = Files.move(token, token.resolveSibling("aside"));
             assertThat(ok(cluster.up()).out())
-                    .contains("has changed since node-2 started")
+                    .contains("has changed since node-2 started", "is gone, or not that of node-1, node-2")
                     .doesNotContain("since node-1");
+            Files.move(aside, token);
             assertThat(ok(LocalCluster.darm("down", cluster.folder.toString(), "--only", "node-2"))
                             .out())
                     .isEqualToIgnoringNewLines("node-2 stopped.");
