@@ -139,7 +139,7 @@ final class Fit {
         this.negated = negated(question.turns())
                 && negated(
                         Question.turning(DENIES_NOTHING.matcher(question.text()).replaceAll(" ")));
-        this.yesOrNo = YES_OR_NO.matcher(lower(question.text())).matches();
+        this.yesOrNo = asksYesOrNo(question.text());
         this.definition = DEFINITION.matcher(lower(question.text())).matches();
         this.asksWhichRelease = WHICH_RELEASE.matcher(lower(question.text())).find();
         Matcher does = WHAT_IT_DOES.matcher(lower(question.text()));
@@ -255,6 +255,10 @@ final class Fit {
     private boolean asksForACauseOrACure() {
         return question.language() != Language.ENGLISH
                 && CAUSE_OR_CURE.matcher(lower(question.text())).find();
+    }
+
+    static boolean asksYesOrNo(String question) {
+        return YES_OR_NO.matcher(lower(question)).matches();
     }
 
     /** Whether any word may be the answer, so that a capital in a claim says little. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 record HelpTopic(String uri, List<String> headings) {
 
-    static final String SYMPTOM = "symptoms?|problem|issue|error(?: message)?|description|question|q|impact";
+    static final String SYMPTOM = "symptoms?|problem|issue|error(?: message)?|question|q|impact";
     static final String REMEDY =
             "(?:(?:possible|likely|common|root|quick) )?(?:causes?|reasons?|fix(?:es)?|solutions?)(?: \\d)?|resolution|workarounds?|remedy|mitigation|answer|a|meaning|explanation|how to fix(?: it)?|what to do";
 
@@ -25,6 +25,9 @@ record HelpTopic(String uri, List<String> headings) {
 
     private static final Pattern PAGE = Pattern.compile(
             "(?i)troubleshoot|(?<!\\p{L})faqs?(?!\\p{L})|asked.questions|(?:known|common).(?:issues|problems|errors|questions)|runbook");
+
+    /** Below it stand opinions, and no answer. */
+    private static final Pattern MOTION = Pattern.compile("(?i)\\b(?:should|shall) we\\b");
 
     static HelpTopic of(Candidate claim) {
         return of(claim.sources().getFirst().uri(), claim.heading());
@@ -40,12 +43,16 @@ record HelpTopic(String uri, List<String> headings) {
         return new HelpTopic(uri, headings);
     }
 
-    /** Whether its page is of such a kind, or a heading is a question or a trouble. An option of a manual is neither. */
+    /** Whether its page or a heading is of such a kind. */
     boolean helps() {
-        return hasAQuestion()
+        return hasAQuestionOrTrouble()
                 || PAGE.matcher(uri.substring(uri.lastIndexOf('/') + 1)).find()
-                || headings.stream()
-                        .anyMatch(one -> PAGE.matcher(one).find() || !one.startsWith("-") && Trouble.isNamedBy(one));
+                || headings.stream().anyMatch(PAGE.asPredicate());
+    }
+
+    /** An option of a manual is neither. */
+    boolean hasAQuestionOrTrouble() {
+        return hasAQuestion() || headings.stream().anyMatch(one -> !one.startsWith("-") && Trouble.isNamedBy(one));
     }
 
     /** Whether who asks {@code question} wants all that it says. */
@@ -54,7 +61,8 @@ record HelpTopic(String uri, List<String> headings) {
     }
 
     boolean hasAQuestion() {
-        return headings.stream().anyMatch(one -> one.endsWith("?"));
+        return headings.stream()
+                .anyMatch(one -> one.endsWith("?") && !MOTION.matcher(one).find());
     }
 
     /** Whether both are one, or one lies right within the other: the lead-in of a list is a heading too. A whole page of topics is none. */

@@ -3,6 +3,7 @@ package dev.darm.agent;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.encoding.WeightsFile;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -11,9 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The judge of what helps with a {@link Trouble}, or answers the question of a FAQ ({@code docs/decisions/0060-remedies.md}). The {@link Ranker} likes best the sentence that
@@ -28,10 +26,6 @@ final class Remedies {
     /** From there on the ranker's own answer stands, unless it may only repeat the trouble. The usual caution. */
     private static final double SURE = 0.7;
 
-    /** "Error 41", "exit code 2", "E12". */
-    private static final Pattern CODE = Pattern.compile(
-            "\\b(?:(?i:error|code|status|errno|fault):? #?|(?=[EF]-?\\d))([A-Z]{0,3}-?\\d++)\\b(?!\\.\\d)");
-
     private static final class Shipped {
         static final JsonNode WEIGHTS = WeightsFile.beside(Remedies.class, "remedies.json");
     }
@@ -44,21 +38,31 @@ final class Remedies {
     /** The judgement of the ranker, or that of this judge where it is the better one. */
     static Ranker.Judgement judge(Question question, List<Candidate> candidates, Map<String, Double> weights) {
         Ranker.Judgement usual = Ranker.shipped().judge(question, candidates, weights);
-        if (!areAskedFor(question, usual)
-                || usual.answers() >= SURE
-                        && helpsByItself(usual.ranked().getFirst().candidate())) return usual;
+        if (!areAskedFor(question, usual)) return usual;
+        Candidate first = usual.ranked().getFirst().candidate();
+        List<RemedySigns.Option> options = new RemedySigns(question, usual, weights).options();
+        if (usual.answers() < SURE || Trouble.mayBeToldBy(question) && !helpsByItself(question, first))
+            return byTopic(question, usual, options, candidates);
+        boolean doubted =
+                HelpTopic.of(first).helps() && new RemedyDoubts(question, options.getFirst()).arise(candidates);
+        return doubted
+                ? new Ranker.Judgement(usual.ranked(), usual.nearest(), Ranker.DOUBTFUL, usual.near(), 0, false)
+                : usual;
+    }
+
+    private static Ranker.Judgement byTopic(
+            Question question, Ranker.Judgement usual, List<RemedySigns.Option> all, List<Candidate> candidates) {
         JsonNode model = Shipped.WEIGHTS.path(Clues.wereRead(candidates) ? "reading" : "words");
-        List<Weighed> options = new RemedySigns(question, usual, weights)
-                .options().stream()
-                        .map(one -> weighed(one, model))
-                        .sorted(Comparator.comparingDouble(one -> -one.answers))
-                        .toList();
+        List<Weighed> options = all.stream()
+                .map(one -> weighed(one, model))
+                .sorted(Comparator.comparingDouble(one -> -one.answers))
+                .toList();
         List<Candidate> claims = options.stream().map(one -> one.option.claim()).toList();
         List<Ranker.Ranked> ranked = new ArrayList<>();
         options.forEach(one -> ranked.add(new Ranker.Ranked(one.option.claim(), RemedySigns.logit(one.answers))));
         usual.ranked().stream().filter(one -> !claims.contains(one.candidate())).forEach(ranked::add);
         Weighed best = options.getFirst();
-        double most = isForAnother(question, best.option) ? Ranker.DOUBTFUL : 1;
+        double most = new RemedyDoubts(question, best.option).arise(candidates) ? Ranker.DOUBTFUL : 1;
         return new Ranker.Judgement(
                 ranked,
                 claims.stream().limit(Ranker.SHOWN).toList(),
@@ -75,22 +79,30 @@ final class Remedies {
         if (best.told()
                 || Ranker.rejected(best)
                 || best.said().filter(SaidAt::toTheMinute).isPresent()) return false;
-        if (!Trouble.mayBeToldBy(question))
-            return usual.answers() < SURE
-                    && !Trouble.asksForAFact(question)
-                    && HelpTopic.of(best).hasAQuestion();
         String text = best.claim().text();
-        return HelpTopic.of(best).helps()
+        return HelpTopic.of(best).isWantedBy(question)
                 || Trouble.isToldBy(question) && Trouble.isIn(text) && RemedySigns.quoted(question, text) >= QUOTE;
     }
 
-    /** Outside a topic, as in a manual, a sentence with the words of a trouble mostly explains it too. */
-    private static boolean helpsByItself(Candidate claim) {
+    /** Outside a topic, as in a manual, a sentence with the words of a trouble mostly explains it too; so does one that has them as its term. */
+    private static boolean helpsByItself(Question question, Candidate claim) {
+        HelpTopic topic = HelpTopic.of(claim);
         return switch (RemedyWording.roleOf(claim)) {
             case HELPS -> true;
             case REPEATS -> false;
-            case UNKNOWN -> !HelpTopic.of(claim).helps();
+            case UNKNOWN ->
+                !(Trouble.isToldBy(question) ? topic.helps() : topic.hasAQuestionOrTrouble())
+                        || explainsATerm(question, claim);
         };
+    }
+
+    /** As "4C: No water supply" does for "washer error 4C". */
+    private static boolean explainsATerm(Question question, Candidate claim) {
+        String[] parts = RemedyWording.ownWords(claim).split(": ", 2);
+        List<String> asked = Texts.lowerCaseWords(question.text());
+        return parts.length == 2
+                && asked.containsAll(Texts.lowerCaseWords(parts[0]))
+                && RemedySigns.quoted(question, parts[1]) < QUOTE;
     }
 
     private static Weighed weighed(RemedySigns.Option option, JsonNode model) {
@@ -105,23 +117,5 @@ final class Remedies {
 
     static double[] numbers(Map<String, Double> signs) {
         return signs.values().stream().mapToDouble(Double::doubleValue).toArray();
-    }
-
-    /** Whether the claim or its topic is on another error code, or another case. Other numbers of a message are those of the asker's machine. */
-    private static boolean isForAnother(Question question, RemedySigns.Option option) {
-        String own = placed(option.claim());
-        if (Cases.differ(question.text(), own)) return true;
-        Set<String> told = codes(own);
-        if (told.isEmpty())
-            told = codes(option.topic().stream().map(Remedies::placed).collect(Collectors.joining("\n")));
-        return !told.isEmpty() && !told.containsAll(codes(question.text()));
-    }
-
-    private static String placed(Candidate claim) {
-        return claim.heading() + "\n" + claim.claim().text();
-    }
-
-    private static Set<String> codes(String text) {
-        return CODE.matcher(text).results().map(code -> code.group(1)).collect(Collectors.toSet());
     }
 }

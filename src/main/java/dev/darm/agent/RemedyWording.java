@@ -37,7 +37,7 @@ enum RemedyWording {
     }
 
     private static Pattern labelled(String labels) {
-        return Pattern.compile("(?im)(?:^|\u203A |: )(?:" + labels + ")(?::|$| \u203A)");
+        return Pattern.compile("(?im)(?:^|\u203A |[:;] )(?:" + labels + ")(?::|$| \u203A)");
     }
 
     /** @param words as {@link #ownWords} gives them */

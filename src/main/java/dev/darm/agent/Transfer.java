@@ -25,12 +25,18 @@ record Transfer(Set<String> source, Set<String> target) {
     /** Words by which a sentence speaks of the other way too. */
     private static final Pattern BOTH = Pattern.compile("(?i)\\b(?:versa|back|both|reverse|only|not|other way)\\b");
 
+    /** Such a question is answered by the opposite. */
+    private static final Pattern WHETHER_DONE = Pattern.compile("(?i)(?:did|does|was|were|has|have) ");
+
     /** Of an end, in words. */
     private static final int LONGEST = 3;
 
     /** Those of a question that has a verb for one. */
     static List<Transfer> askedBy(String question) {
-        return Collections.disjoint(VERBS, Terms.english(question)) ? List.of() : in(question);
+        return Collections.disjoint(VERBS, Terms.english(question))
+                        || WHETHER_DONE.matcher(question).lookingAt()
+                ? List.of()
+                : in(question);
     }
 
     /** Whether {@code claim} tells only of the opposite of this one. */

@@ -58,6 +58,31 @@ class RemediesTest {
         byWords = new AgentWithNotes(Optional.empty());
         for (AgentWithNotes agent : List.of(reading, byWords)) {
             agent.learn("wick.md", PAGE);
+            agent.learn("runbook.md", """
+                    # Runbook
+
+                    ## Database
+
+                    The database port is 5432. You should connect through the bastion.
+
+                    ## Replica disk is full
+
+                    Delete the data directory and resync.
+
+                    ## Gateway returns 502
+
+                    Restart the workers one after the other.
+
+                    ## Backup job fails
+
+                    2024-02-01: To fix it, delete the lock file.
+
+                    2026-06-01: Deleting the lock file corrupts the archive.
+
+                    ## Can I give my dog carrots?
+
+                    Yes, they are safe.
+                    """);
             agent.learn("clock.md", """
                     # Clocks
 
@@ -83,6 +108,8 @@ class RemediesTest {
             the pump does not start                            | reset button
             Fatal: handshake with the relay failed.            | clock of the device
             error 41 on the display, what now?                 | inlet filter
+            database port                                      | 5432
+            replica disk is full                               | resync
             Who orders renewals?                               | Ilse Brandt
             """)
     void aTroubleGetsItsCauseOrCureAndNotItsOwnWords(String question, String wanted) throws IOException {
@@ -93,6 +120,11 @@ class RemediesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "primary disk is full",
+                "the gateway returns 504",
+                "backup job fails",
+                "Can I give my dog chocolate?",
+                "Is chocolate safe to give my dog?",
                 "error 43 on the display, what now?",
                 "wickd: error: the database is locked",
                 "How do I convert bitmaps to sketches?"

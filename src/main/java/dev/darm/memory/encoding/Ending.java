@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -66,7 +67,7 @@ public final class Ending {
             Pattern.compile("\\b(?:be|being|should|could|will|until|once|unless|whether|back)\\b");
 
     /** A sentence that fits one of the patterns above as the later has one of these, and most have none. */
-    private static final Literals VERBS = Literals.of(
+    private static final List<String> VERBS = List.of(
             "moved",
             "relocated",
             "stopped",
@@ -140,7 +141,9 @@ public final class Ending {
 
     /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
     public static boolean mayEnd(String sentence) {
-        return VERBS.in(sentence) || Offices.changes(Change.unlabelled(sentence)) || SelfCorrections.isOne(sentence);
+        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
+                || Offices.changes(Change.unlabelled(sentence))
+                || SelfCorrections.isOne(sentence);
     }
 
     /** Who sells a thing no longer owns it, but may still maintain it; who hands it over does neither. */

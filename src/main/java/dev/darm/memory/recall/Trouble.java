@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.Texts;
 import java.util.regex.Pattern;
 
 /** The words by which English tells that something goes wrong. Whoever asks with them wants a cause or a cure, and not to hear them again. */
@@ -16,11 +17,14 @@ public final class Trouble {
 
     /** Without "why", which asks for a cause. */
     private static final Pattern ASKS = Pattern.compile(
-            "(?i)\\W*+(?:what|how|is|are|was|were|do|does|did|can|could|may|must|should|will|would|has|have) (?!not )");
+            "(?i)\\W*+(?:(?:please )?(?:tell|show|give) me|list|what|how|is|are|was|were|do|does|did|can|could|may|must|should|will|would|has|have) (?!not )");
 
     /** Whatever else it says, it is on how things are. */
     private static final Pattern SUPPOSES = Pattern.compile(
             "(?i)\\W*+(?:what happens |what (?:is|are) the |what does .{1,60} do\\b|(?:is|are|was|were|do|does|did|can|could|may|must|will|would|has|have) )");
+
+    /** So few words are a search, and no report: "database port". */
+    private static final int KEYWORDS = 3;
 
     private Trouble() {}
 
@@ -42,10 +46,10 @@ public final class Trouble {
     /** The same, also for all that asks why or does not ask: "the screen stays white". */
     public static boolean mayBeToldBy(Question question) {
         String text = question.text();
-        return Question.isEnglish(text)
-                && !asksForAFact(question)
-                && (!ASKS.matcher(text).lookingAt()
-                        || isIn(text) && !SUPPOSES.matcher(text).lookingAt());
+        if (!Question.isEnglish(text) || asksForAFact(question)) return false;
+        if (ASKS.matcher(text).lookingAt())
+            return isIn(text) && !SUPPOSES.matcher(text).lookingAt();
+        return Texts.words(text).size() > KEYWORDS || isNamedBy(text);
     }
 
     /** Whether it asks for a person, a time, a place, an amount or one of several. */

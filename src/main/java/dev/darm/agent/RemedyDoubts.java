@@ -1,0 +1,132 @@
+package dev.darm.agent;
+
+import dev.darm.memory.encoding.NamedDate;
+import dev.darm.memory.encoding.Subject;
+import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Trouble;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The reasons for which the choice of {@link Remedies} is only shown as near, whatever the weights say: the cure for nearly the same trouble can do harm. */
+final class RemedyDoubts {
+
+    /** "Error 41", "code UE", "E12", "returns 502", and "4C:" before its meaning. Other numbers of a message are those of the asker's machine. */
+    private static final Pattern CODE = Pattern.compile(
+            "(?m)(?:\\b(?i:error|code|status|errno|fault|returns?|http) #?|\\b(?=[EFef][-.]?\\d)|(?:^|(?<=: ))(?=\\w{2,4}: ))([A-Za-z]{0,3}[-.]?\\d++[A-Za-z]?|[A-Z]{2})\\b(?!\\.\\d)");
+
+    /** So many equal words around another one make it stand in its place. */
+    private static final int AROUND = 2;
+
+    private final Question question;
+    private final Candidate claim;
+    private final List<Candidate> topic;
+    private final HelpTopic place;
+
+    /** The terms of the question that are nowhere in the topic, nor in the name of its document. */
+    private final Set<String> lacking;
+
+    RemedyDoubts(Question question, RemedySigns.Option option) {
+        this.question = question;
+        this.claim = option.claim();
+        this.topic = option.topic();
+        this.place = HelpTopic.of(claim);
+        this.lacking = new HashSet<>(question.terms());
+        Subject.terms(place.uri()).forEach(lacking::remove);
+        topic.forEach(one -> lacking.removeAll(one.terms()));
+    }
+
+    /** @param found all candidates */
+    boolean arise(List<Candidate> found) {
+        return Cases.differ(question.text(), placed(claim))
+                || isOfAnotherCode()
+                || place.headings().stream().anyMatch(this::hasAnotherWord)
+                || saysYesToSomethingElse()
+                || hasSeveralDates()
+                || found.stream().anyMatch(this::goesBefore);
+    }
+
+    private boolean isOfAnotherCode() {
+        Set<String> told = codes(placed(claim));
+        if (told.isEmpty())
+            told = codes(topic.stream().map(RemedyDoubts::placed).collect(Collectors.joining("\n")));
+        return !told.isEmpty() && !told.containsAll(codes(question.text()));
+    }
+
+    private static String placed(Candidate claim) {
+        return claim.heading() + "\n" + claim.claim().text();
+    }
+
+    private static Set<String> codes(String text) {
+        return CODE.matcher(text)
+                .results()
+                .map(code -> code.group(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    /** "Replica disk is full" for "primary disk is full". A synonym looks the same, and is doubted too. */
+    private boolean hasAnotherWord(String heading) {
+        List<String> asked = Texts.lowerCaseWords(question.text());
+        List<String> named = Texts.lowerCaseWords(heading);
+        Set<String> placed = new HashSet<>(Terms.of(claim.heading()));
+        placed.addAll(Subject.terms(place.uri()));
+        for (int at = 0; at < named.size(); at++) {
+            if (question.words().keySet().containsAll(Terms.informative(named.get(at)))) continue;
+            for (int own = 0; own < asked.size(); own++) {
+                int before = equalAtTheStart(
+                        named.subList(0, at).reversed(), asked.subList(0, own).reversed());
+                int behind = equalAtTheStart(named.subList(at + 1, named.size()), asked.subList(own + 1, asked.size()));
+                boolean inItsPlace =
+                        before + behind >= AROUND && (before > 0 || at == 0) && (behind > 0 || at + 1 == named.size());
+                if (inItsPlace
+                        && !Trouble.isIn(asked.get(own))
+                        && !placed.containsAll(Terms.informative(asked.get(own)))) return true;
+            }
+        }
+        return false;
+    }
+
+    private static int equalAtTheStart(List<String> one, List<String> other) {
+        int equal = 0;
+        while (equal < Math.min(one.size(), other.size()) && one.get(equal).equals(other.get(equal))) equal++;
+        return equal;
+    }
+
+    /** A yes or a no does not show what it is for. */
+    private boolean saysYesToSomethingElse() {
+        return Fit.asksYesOrNo(question.text())
+                && (place.headings().stream().anyMatch(Fit::asksYesOrNo)
+                        || RemedyWording.YES_OR_NO.isIn(RemedyWording.ownWords(claim)))
+                && !lacking.isEmpty()
+                && !Fit.isVouchedFor(claim);
+    }
+
+    /** Then a later cure may have replaced an earlier one. */
+    private boolean hasSeveralDates() {
+        return topic.stream()
+                        .flatMap(one -> NamedDate.in(placed(one)).stream())
+                        .filter(date -> date.year() > 0)
+                        .map(NamedDate::inWords)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Whether {@code other} is of a document on a thing that the question names and this topic does not, or a later one with the same heading. */
+    private boolean goesBefore(Candidate other) {
+        HelpTopic its = HelpTopic.of(other);
+        if (its.uri().equals(place.uri())) return false;
+        boolean alike = !its.headings().isEmpty()
+                && !place.headings().isEmpty()
+                && its.headings().getLast().equals(place.headings().getLast());
+        return alike && other.time().compareTo(claim.time()) > 0
+                || !Collections.disjoint(lacking, Subject.terms(its.uri()));
+    }
+}
