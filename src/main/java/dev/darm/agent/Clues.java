@@ -27,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -99,6 +100,8 @@ final class Clues {
 
     /** The most that BM25F gives for a term, as a multiple of its weight. */
     private static final double MOST_WORDS = 3;
+
+    private static final Pattern MEETING = Pattern.compile("(?i)\\bat (?:\\S+ ){1,3}meeting (?:in|of) $");
 
     private final Question question;
 
@@ -535,10 +538,12 @@ final class Clues {
         return false;
     }
 
-    /** Whether the question is on a day that a claim does not name, and it was said on another: "12" and "2026" are in 2026-06-12, and not 12 May 2026. */
+    /** Whether the question is on a day, or the meeting of a month, that a claim does not name, and it was said on another: "12" and "2026" are in 2026-06-12, and not 12 May 2026. */
     private boolean isOfAnotherDay(Candidate candidate, Predicate<String> there) {
         List<String> days = dates.stream()
-                .filter(date -> date.day() > 0)
+                .filter(date -> date.day() > 0
+                        || MEETING.matcher(question.text().substring(0, date.from()))
+                                .find())
                 .map(NamedDate::narrowestTerm)
                 .toList();
         return !days.isEmpty()

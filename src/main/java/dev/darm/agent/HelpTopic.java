@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * A section of a FAQ, a runbook or a page for troubleshooting: one question or trouble, with all that is said to it.
  *
  * @param headings outermost first, without dates, and without labels such as "Symptom" and "Fix" and what stands below these
+ * @param diagnoses whether the claim stands below a label that only troubles have
  */
-record HelpTopic(String uri, List<String> headings) {
+record HelpTopic(String uri, List<String> headings, boolean diagnoses) {
 
     static final String SYMPTOM = "symptoms?|problem|issue|error(?: message)?|question|q|impact";
     static final String REMEDY =
@@ -22,6 +23,9 @@ record HelpTopic(String uri, List<String> headings) {
 
     private static final Pattern LABEL =
             Pattern.compile("(?i)(?:" + SYMPTOM + "|" + REMEDY + "|diagnosis|note|warning|tip|example):?");
+
+    private static final Pattern DIAGNOSIS =
+            Pattern.compile("(?i)\u203A (?:symptoms?|cause|fix|workaround):?(?:$| \u203A)");
 
     private static final Pattern PAGE = Pattern.compile(
             "(?i)troubleshoot|(?<!\\p{L})faqs?(?!\\p{L})|asked.questions|(?:known|common).(?:issues|problems|errors|questions)|runbook");
@@ -40,12 +44,13 @@ record HelpTopic(String uri, List<String> headings) {
             if (!part.isBlank()
                     && SaidAt.of(part).filter(said -> said.time().equals(part)).isEmpty()) headings.add(part);
         }
-        return new HelpTopic(uri, headings);
+        return new HelpTopic(uri, headings, DIAGNOSIS.matcher(heading).find());
     }
 
     /** Whether its page or a heading is of such a kind. */
     boolean helps() {
-        return hasAQuestionOrTrouble()
+        return diagnoses
+                || hasAQuestionOrTrouble()
                 || PAGE.matcher(uri.substring(uri.lastIndexOf('/') + 1)).find()
                 || headings.stream().anyMatch(PAGE.asPredicate());
     }

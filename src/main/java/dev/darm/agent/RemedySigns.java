@@ -196,7 +196,9 @@ final class RemedySigns {
         signs.put("early", 1.0 / (1 + before));
         signs.put("before-the-words", yes(behind < 0));
         signs.put("far-from-the-words", StrictMath.log1p(Math.abs(behind)));
-        signs.put("other-heading", yes(!part.topic.equals(topic.getFirst().topic)));
+        signs.put(
+                "other-heading",
+                yes(!part.topic.headings().equals(topic.getFirst().topic.headings())));
     }
 
     private static Stream<Part> helping(List<Part> topic) {

@@ -248,8 +248,10 @@ public record SourceExcerpt(String text, List<Hash> claims) {
             if (passage.firstLine() < endOfCode && !isCode(passage)) continue;
             if (isCode(passage)) endOfCode = passage.endLine();
             List<String> own = headings(passage);
-            if (!own.isEmpty() && !headings.contains(own.getLast()) && !lines.contains(own.getLast() + ":"))
-                lines.add(own.getLast() + ":");
+            if (!own.isEmpty()
+                    && !headings.contains(own.getLast())
+                    && !lines.contains(own.getLast() + ":")
+                    && !passage.text().startsWith(own.getLast() + ":")) lines.add(own.getLast() + ":");
             headings = own;
             boolean again = at + 1 < passages.size()
                     && isCode(passages.get(at + 1))

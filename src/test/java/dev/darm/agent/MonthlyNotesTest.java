@@ -123,4 +123,18 @@ class MonthlyNotesTest {
             assertThat(agent.ask("What is the office printer code?").text()).contains("2222");
         }
     }
+
+    @Test
+    void theMinutesOfAprilDoNotTellWhoCameInJune() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("2022-04-06.md", "# Garden meeting\n\nIda and Piet were present at the garden meeting.\n");
+
+            assertThat(agent.ask("Who was present at the garden meeting in April 2022?")
+                            .text())
+                    .contains("Ida");
+            assertThat(agent.ask("Who was present at the garden meeting in June 2022?")
+                            .abstained())
+                    .isTrue();
+        }
+    }
 }

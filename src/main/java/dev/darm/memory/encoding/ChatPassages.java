@@ -162,7 +162,7 @@ final class ChatPassages {
     static Optional<List<String>> pasted(List<String> lines) {
         boolean markedUp = lines.getFirst().startsWith("<")
                 || lines.getFirst().endsWith("\\")
-                || lines.stream().anyMatch(line -> line.contains(" \\<"));
+                || lines.stream().anyMatch(line -> line.contains(" \\<") || line.contains(" &lt;"));
         // a backslash at the end of a line breaks it
         List<String> plain = markedUp
                 ? lines.stream()
@@ -174,8 +174,9 @@ final class ChatPassages {
 
     /** It begins with a line of IRC, has several messages, and nothing is struck out. */
     private static boolean isPasted(List<String> lines) {
-        return (logged(lines.getFirst()).isPresent()
-                        || EVENT.matcher(head(lines.getFirst())).matches())
+        // a tag around the log leaves an empty line
+        String first = lines.stream().dropWhile(String::isEmpty).findFirst().orElse("");
+        return (logged(first).isPresent() || EVENT.matcher(head(first)).matches())
                 && lines.stream().filter(line -> logged(line).isPresent()).count() >= FEWEST
                 && lines.stream().noneMatch(line -> line.contains("~~"));
     }

@@ -4,6 +4,7 @@ import static dev.darm.memory.encoding.ReadClaims.placed;
 import static dev.darm.memory.encoding.ReadClaims.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -280,5 +281,26 @@ class WikisTest {
             faq.append("Where is lamp %d?\n~~~~~~~~~~~~~~~~\n\nLamp %d is on the shelf.\n\n".formatted(i, i));
 
         assertThat(placed("a.rst", faq.toString())).contains("9 [Where is lamp 2?] Lamp 2 is on the shelf.");
+    }
+
+    @Test
+    void aLogOfIrcWithinATagIsAChat() {
+        var passages = DocumentReader.read("2026-03-04.md", """
+                # Meeting
+
+                <div class="log">
+                20:00:01 &lt;marta&gt; the van is booked for the fair
+                20:00:09 &lt;piet&gt; the stall has two tables
+                20:01:30 &lt;marta&gt; the banner is still at the printer
+                </div>
+                """, Instant.EPOCH).passages();
+
+        assertThat(passages)
+                .filteredOn(one -> one.text().contains("two tables"))
+                .singleElement()
+                .satisfies(one -> {
+                    assertThat(one.heading()).contains("piet");
+                    assertThat(one.text()).doesNotContain("van");
+                });
     }
 }
