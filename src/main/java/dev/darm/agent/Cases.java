@@ -46,7 +46,11 @@ final class Cases {
                 .results()
                 .map(found -> found.group(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
-        if (named.isEmpty()) return false;
+        return !named.isEmpty() && differ(named, other);
+    }
+
+    /** The same for the cases among the words that are {@code named}, in lower case. */
+    static boolean differ(Collection<String> named, String other) {
         List<String> words = ALONE.matcher(other.toLowerCase(Locale.ROOT))
                 .results()
                 .map(MatchResult::group)

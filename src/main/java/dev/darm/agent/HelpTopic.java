@@ -19,7 +19,7 @@ record HelpTopic(String uri, List<String> headings, boolean diagnoses) {
 
     static final String SYMPTOM = "symptoms?|problem|issue|error(?: message)?|question|q|impact";
     static final String REMEDY =
-            "(?:(?:possible|likely|common|root|quick) )?(?:causes?|reasons?|fix(?:es)?|solutions?)(?: \\d)?|resolution|workarounds?|remedy|mitigation|answer|a|meaning|explanation|how to fix(?: it)?|what to do";
+            "(?:(?:possible|likely|common|root|quick) )?(?:causes?|reasons?|fix(?:es)?|solutions?)(?: \\d)?|resolution|workarounds?|remedy|action|mitigation|answer|a|meaning|explanation|how to fix(?: it)?|what to do";
 
     private static final Pattern LABEL =
             Pattern.compile("(?i)(?:" + SYMPTOM + "|" + REMEDY + "|diagnosis|note|warning|tip|example):?");

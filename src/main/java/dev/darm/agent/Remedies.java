@@ -62,12 +62,13 @@ final class Remedies {
         options.forEach(one -> ranked.add(new Ranker.Ranked(one.option.claim(), RemedySigns.logit(one.answers))));
         usual.ranked().stream().filter(one -> !claims.contains(one.candidate())).forEach(ranked::add);
         Weighed best = options.getFirst();
-        double most = new RemedyDoubts(question, best.option).arise(candidates) ? Ranker.DOUBTFUL : 1;
+        RemedyDoubts doubts = new RemedyDoubts(question, best.option);
+        double most = doubts.arise(candidates) || doubts.isInOtherWords() ? Ranker.DOUBTFUL : 1;
         return new Ranker.Judgement(
                 ranked,
                 claims.stream().limit(Ranker.SHOWN).toList(),
                 Math.min(most, best.answers),
-                Math.min(most, best.topic),
+                best.topic,
                 0,
                 true);
     }
@@ -86,14 +87,18 @@ final class Remedies {
 
     /** Outside a topic, as in a manual, a sentence with the words of a trouble mostly explains it too; so does one that has them as its term. */
     private static boolean helpsByItself(Question question, Candidate claim) {
-        HelpTopic topic = HelpTopic.of(claim);
         return switch (RemedyWording.roleOf(claim)) {
             case HELPS -> true;
             case REPEATS -> false;
             case UNKNOWN ->
-                !(Trouble.isToldBy(question) ? topic.helps() : topic.hasAQuestionOrTrouble())
-                        || explainsATerm(question, claim);
+                !HelpTopic.of(claim).helps() || explainsATerm(question, claim) || !restates(question, claim);
         };
+    }
+
+    /** A fact, a warning or a special case that the ranker has found is no such sentence. */
+    private static boolean restates(Question question, Candidate claim) {
+        String words = RemedyWording.ownWords(claim);
+        return Trouble.isIn(words) || Trouble.isToldBy(question) && RemedySigns.quoted(question, words) >= QUOTE;
     }
 
     /** As "4C: No water supply" does for "washer error 4C". */

@@ -7,6 +7,7 @@ import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Trouble;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The reasons for which the choice of {@link Remedies} is only shown as near, whatever the weights say: the cure for nearly the same trouble can do harm. */
 final class RemedyDoubts {
@@ -24,6 +26,26 @@ final class RemedyDoubts {
 
     /** So many equal words around another one make it stand in its place. */
     private static final int AROUND = 2;
+
+    private static final Set<String> OF_ANY_REPORT = Set.copyOf(
+            Terms.english(
+                    "fix solve error fail problem wrong help keep try throw see message cause rid warning exception run cannot"));
+
+    private static final List<List<String>> OPPOSITES = Stream.of(
+                    "high low",
+                    "open close",
+                    "start stop",
+                    "hot cold",
+                    "fast slow",
+                    "full empty",
+                    "loud quiet",
+                    "lock unlock",
+                    "wet dry",
+                    "large small",
+                    "bright dark",
+                    "tight loose")
+            .map(Terms::english)
+            .toList();
 
     private final Question question;
     private final Candidate claim;
@@ -45,12 +67,46 @@ final class RemedyDoubts {
 
     /** @param found all candidates */
     boolean arise(List<Candidate> found) {
-        return Cases.differ(question.text(), placed(claim))
+        return Cases.differ(Texts.lowerCaseWords(question.text()), placed(claim))
                 || isOfAnotherCode()
+                || isOfTheOpposite()
                 || place.headings().stream().anyMatch(this::hasAnotherWord)
                 || saysYesToSomethingElse()
                 || hasSeveralDates()
                 || found.stream().anyMatch(this::goesBefore);
+    }
+
+    /**
+     * Whether the question has words that the topic lacks, and neither quotes it nor has all of its heading. Nothing tells "phone" for "mobile" from "cat" for "dog", so no
+     * cure is made an answer by that.
+     */
+    boolean isInOtherWords() {
+        if (place.headings().stream().anyMatch(Fit::asksYesOrNo) && !Fit.asksYesOrNo(question.text())) return true;
+        if (OF_ANY_REPORT.containsAll(lacking)) return false;
+        boolean quotes = Trouble.isIn(question.text())
+                && topic.stream().anyMatch(one -> RemedySigns.quoted(question, placed(one)) > Remedies.QUOTE);
+        return !quotes && place.headings().stream().skip(1).noneMatch(this::isAllAsked);
+    }
+
+    private boolean isAllAsked(String heading) {
+        List<String> terms = Terms.informative(heading);
+        return terms.size() > 1 && question.words().keySet().containsAll(terms);
+    }
+
+    /** "Too high" for "too low", in any order of the words. */
+    private boolean isOfTheOpposite() {
+        Set<String> told = new HashSet<>(Terms.of(claim.heading()));
+        // an item or a row names its trouble before a colon; the cure behind it may well do the opposite
+        String text = claim.claim().text();
+        told.addAll(Terms.of(text.substring(0, text.lastIndexOf(": ") + 1)));
+        return OPPOSITES.stream()
+                .flatMap(pair -> Stream.of(pair, pair.reversed()))
+                .anyMatch(pair -> isOnlyIn(pair.getFirst(), question.terms(), claim.terms())
+                        && isOnlyIn(pair.getLast(), told, question.terms()));
+    }
+
+    private static boolean isOnlyIn(String term, Collection<String> some, Collection<String> others) {
+        return some.contains(term) && !others.contains(term);
     }
 
     private boolean isOfAnotherCode() {
@@ -75,7 +131,7 @@ final class RemedyDoubts {
     private boolean hasAnotherWord(String heading) {
         List<String> asked = Texts.lowerCaseWords(question.text());
         List<String> named = Texts.lowerCaseWords(heading);
-        Set<String> placed = new HashSet<>(Terms.of(claim.heading()));
+        Set<String> placed = new HashSet<>(claim.terms());
         placed.addAll(Subject.terms(place.uri()));
         for (int at = 0; at < named.size(); at++) {
             if (question.words().keySet().containsAll(Terms.informative(named.get(at)))) continue;

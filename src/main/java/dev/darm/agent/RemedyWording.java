@@ -14,7 +14,7 @@ enum RemedyWording {
     CURE(
             "\\b(?:to (?:fix|solve|resolve|avoid|prevent|work around)|(?:fixed|solved|resolved) by|solution|workaround|the fix|(?:fix|solve|resolve)s? (?:this|it|the))\\b"),
     ADVICE(
-            "\\b(?:you(?:'ll| will| may| might)? (?:can|need|should|must|have to)|make sure|needs? to|must be|we recommend|requires?)\\b"),
+            "\\b(?:you(?:'ll| will| may| might)? (?:can|need|should|must|have to)|make sure|(?<!\\bi )needs? to|must be|we recommend|requires?)\\b"),
     CAUSE(
             "\\b(?:because|cause[sd]?|due to|the (?:reason|cause|culprit)|means|indicates|(?:happens?|occurs?) (?:when|if)|likely|probably|usually|typically)\\b"),
     SYMPTOM(

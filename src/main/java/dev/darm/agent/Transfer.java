@@ -23,7 +23,8 @@ record Transfer(Set<String> source, Set<String> target) {
     private static final Set<String> ENDS = Set.of("from", "to", "into", "with", "in", "on", "by", "and", "or");
 
     /** Words by which a sentence speaks of the other way too. */
-    private static final Pattern BOTH = Pattern.compile("(?i)\\b(?:versa|back|both|reverse|only|not|other way)\\b");
+    private static final Pattern BOTH =
+            Pattern.compile("(?i)\\b(?:versa|back|both|reverse|opposite|only|not|other way)\\b");
 
     /** Such a question is answered by the opposite. */
     private static final Pattern WHETHER_DONE = Pattern.compile("(?i)(?:did|does|was|were|has|have) ");

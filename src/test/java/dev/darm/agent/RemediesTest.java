@@ -82,6 +82,18 @@ class RemediesTest {
                     ## Can I give my dog carrots?
 
                     Yes, they are safe.
+
+                    ## Tank pressure is too high
+
+                    Open the relief valve for ten seconds.
+
+                    ## Staging migration failed
+
+                    Run `dropdb app` and start again.
+
+                    ## Where is the boathouse?
+
+                    You can walk there from the bridge. The door code is 4471.
                     """);
             agent.learn("clock.md", """
                     # Clocks
@@ -110,6 +122,7 @@ class RemediesTest {
             error 41 on the display, what now?                 | inlet filter
             database port                                      | 5432
             replica disk is full                               | resync
+            door code for the boathouse                        | 4471
             Who orders renewals?                               | Ilse Brandt
             """)
     void aTroubleGetsItsCauseOrCureAndNotItsOwnWords(String question, String wanted) throws IOException {
@@ -121,6 +134,8 @@ class RemediesTest {
     @ValueSource(
             strings = {
                 "primary disk is full",
+                "too low tank pressure",
+                "production migration error",
                 "the gateway returns 504",
                 "backup job fails",
                 "Can I give my dog chocolate?",
