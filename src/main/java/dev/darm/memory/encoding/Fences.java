@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Fences of Markdown that are no plain block of code, rewritten line for line. All that reads later, also the heads of earlier builds, takes a fence for code that
@@ -23,6 +24,9 @@ final class Fences {
     private static final Pattern ADMONITION = Pattern.compile(
             "(?i)\\{?(?:note|tip|hint|warning|danger|caution|attention|important|admonition|seealso)(?:}\\s*+(.*)|\\s*+)");
 
+    /** The same in mdBook: {@code admonish warning title="Soot"}. */
+    private static final Pattern ADMONISH = Pattern.compile("admonish\\b(?:.{0,100}?\"([^\"]{1,200})\")?.*");
+
     private Fences() {}
 
     /**
@@ -35,7 +39,7 @@ final class Fences {
         for (int at = 0; at < lines.size(); at++) {
             Matcher fence = FENCE.matcher(lines.get(at));
             if (!fence.matches()) continue;
-            Matcher named = ADMONITION.matcher(fence.group(2));
+            Matcher named = (fence.group(2).startsWith("admonish") ? ADMONISH : ADMONITION).matcher(fence.group(2));
             if (named.matches() || fence.group(2).startsWith("ad-")) {
                 admonitions.push(fence.group(1));
                 String title = takeTitle(lines, at + 1);
@@ -57,13 +61,25 @@ final class Fences {
     private static int overCode(List<String> lines, int opening, String marks) {
         int end = opening + 1;
         while (end < lines.size() && !closes(lines.get(end), marks)) end++;
-        if (end == lines.size() || marks.length() == 3) return end;
+        if (end == lines.size()) return end;
+        if (marks.length() == 3) {
+            forgottenEnd(lines, opening, end, marks);
+            return end;
+        }
         String own = marks.substring(0, 3);
         String other = own.equals("```") ? "~~~" : "```";
         List<String> code = lines.subList(opening + 1, end);
         if (hasFence(code, own) && !hasFence(code, other))
             for (int at : List.of(opening, end)) lines.set(at, lines.get(at).replaceFirst("[`~]++", other));
         return end;
+    }
+
+    /** Where one block was not closed before the next began, both are one: else that beginning would end it, and the end of the next would begin code. */
+    private static void forgottenEnd(List<String> lines, int opening, int end, String marks) {
+        int[] within = IntStream.range(opening + 1, end)
+                .filter(at -> lines.get(at).strip().startsWith(marks))
+                .toArray();
+        if (within.length % 2 == 1 && BlockMarks.fence(lines.get(within[0])).isPresent()) lines.set(within[0], "");
     }
 
     private static boolean hasFence(List<String> code, String marks) {

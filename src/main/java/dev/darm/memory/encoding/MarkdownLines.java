@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,9 @@ final class MarkdownLines {
      */
     static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
         TreeMap<Integer, String> toggles = new TreeMap<>(Map.of(-1, ""));
-        List<String> lines = withoutMarks(HtmlBlocks.plain(HtmlTables.plain(Toggles.plain(source, toggles))), callOuts);
+        NestedFences fences = NestedFences.of(source);
+        List<String> lines = withoutMarks(
+                HtmlBlocks.plain(HtmlTables.plain(Toggles.plain(fences.lines(), toggles))), fences.quoted(), callOuts);
         // behind a call-out the title of the toggle around it holds again
         callOuts.replaceAll(
                 (at, title) -> title.isBlank() ? toggles.floorEntry(at).getValue() : title);
@@ -70,7 +73,9 @@ final class MarkdownLines {
         return lines;
     }
 
-    private static List<String> withoutMarks(List<String> source, TreeMap<Integer, String> callOuts) {
+    /** @param quotedCode see {@link NestedFences#quoted} */
+    private static List<String> withoutMarks(
+            List<String> source, BitSet quotedCode, TreeMap<Integer, String> callOuts) {
         List<String> lines = new ArrayList<>(source.size());
         String fence = "";
         boolean comment = false;
@@ -105,7 +110,7 @@ final class MarkdownLines {
                     line = said(line, mark.get().title(), "");
                 }
                 line = BlockMarks.unquoted(line);
-                boolean quoted = line.length() < raw.length();
+                boolean quoted = line.length() < raw.length() || quotedCode.get(lines.size());
                 Optional<NoteMarks.CallOut> callOut = quoted ? NoteMarks.callOut(line) : Optional.empty();
                 if (callOut.isPresent()) {
                     callOuts.put(
