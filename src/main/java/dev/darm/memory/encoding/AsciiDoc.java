@@ -168,7 +168,11 @@ final class AsciiDoc {
         Matcher heading = HEADING.matcher(line);
         if (heading.matches()) {
             marks.clear();
-            return "#".repeat(heading.group(1).length()) + " " + inline(heading.group(2));
+            String words = heading.group(2).stripTrailing();
+            // the marks may stand behind it too
+            String closing = " " + heading.group(1);
+            return "#".repeat(heading.group(1).length()) + " "
+                    + inline(words.endsWith(closing) ? words.substring(0, words.length() - closing.length()) : words);
         }
         // the title of a picture or a table
         if (line.length() > 1 && line.charAt(0) == '.' && line.charAt(1) != '.' && line.charAt(1) != ' ') return "";

@@ -31,6 +31,11 @@ final class Captions {
     private static final Pattern NUMBER_OF_SOMETHING = Pattern.compile("[\\p{L} .]{1,30}: \\p{Lu}{0,4}[\\d ./-]{6,60}");
 
     private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)(?<bold>[^*_].{1,78}?)(?<![.!]):?\\1:?\\s*");
+
+    /** The names of an option, each in bold print, and what it takes: {@code **-d**, **\--depth** *N*}. */
+    private static final Pattern OPTION = Pattern.compile(
+            "(?:(?:, | \\| )?\\*\\*\\\\?-[^*\\s]{1,60}+\\*\\*){1,4}+(?:[ =]?(?:\\\\?[\\[<]|[*_])\\S{1,60}+){0,3}+\\s*+");
+
     private static final Pattern BOLD_LINE = Pattern.compile("\\s*(\\*\\*|__)([^*_].{1,78}?):?\\1:?\\s*");
 
     /** "Cons", "Not included", "Path from the barn to the forge", and the signs for what speaks for and against a thing. */
@@ -78,6 +83,7 @@ final class Captions {
                     questions.put(at, unlessDated(question.group(question.group("bold") == null ? "plain" : "bold")));
                 else if (alone.matches() && !alone.group("bold").contains(alone.group(1)))
                     bold.put(at, alone.group("bold"));
+                else if (OPTION.matcher(line).matches()) bold.put(at, line);
                 else if (speaker.matches()) speakers.put(at, speaker.group("name"));
             }
         }

@@ -194,6 +194,7 @@ public final class DocumentReader {
                         .map(HiddenCharacters::without)
                         .map(MixedList::keepingSteps)
                         .map(LeadIns::keepingItems)
+                        .map(LeadIns::keepingLeadIns)
                         .map(OuterItems::withTheirFragments)
                         .map(LeadIns::endingLabels)
                         .flatMap(List::stream)

@@ -145,6 +145,21 @@ final class LeadIns {
         return changed ? passage.withText(String.join("\n", lines)) : passage;
     }
 
+    /** {@code passage} in which the lead-ins of paragraphs and indented code within a list stay, as far as they say something {@link #alone}. */
+    static Passage keepingLeadIns(Passage passage) {
+        if (!passage.text().contains(":\n")) return passage;
+        String[] lines = passage.text().split("\n", -1);
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(passage.text(), 0);
+        for (int at = 0; at + 1 < blocks.size(); at++) {
+            if (!(blocks.get(at) instanceof PassageBlocks.Item item)
+                    || !(blocks.get(at + 1) instanceof PassageBlocks.Prose)) continue;
+            String words = item.text().toString();
+            if (!alone(words).equals(words)) lines[item.text().line(words.length() - 1)] += " \u2026";
+        }
+        String text = String.join("\n", lines);
+        return text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
+    }
+
     /**
      * {@code passage} in parts that end with the items of a label, where outermost items follow which say nothing alone: {@link ClaimExtractor} would take these for more
      * of that label's.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * reStructuredText without its marks, line by line, so that numbers hold. Hints and other remarks stand where they were; pictures, tables of
@@ -53,6 +54,10 @@ final class RestructuredText {
             option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown
             card grid-item-card collapse""");
 
+    /** Their text may look like prose, and is no part of what the document says. */
+    private static final Set<String> SILENT = StopWords.words(
+            "raw todo comment meta image include toctree index math graphviz uml mermaid ifconfig replace list-table csv-table");
+
     /** Their text is code, which stays indented. */
     private static final Set<String> CODE = StopWords.words(
             "code code-block sourcecode parsed-literal prompt console testcode doctest ipython jupyter-execute");
@@ -64,6 +69,9 @@ final class RestructuredText {
     private static final Pattern LINK = Pattern.compile("`([^`<]{1,300}?)\\s*<[^`>]{0,600}>`__?");
     private static final Pattern NAMED = Pattern.compile("`([^`]{1,300})`__?(?!\\w)");
     private static final Pattern CODE_WORDS = Pattern.compile("``([^`]{1,300})``");
+
+    /** Code, which is passed over, or an underscore within a name, which Pandoc escapes. */
+    private static final Pattern ESCAPED = Pattern.compile("``[^`]{1,300}``|(?<=\\w)\\\\_");
 
     /** Code, which is passed over, or {@code *words*} and {@code **words**}. */
     private static final Pattern EMPHASIS = Pattern.compile(
@@ -137,7 +145,8 @@ final class RestructuredText {
         int margin = directive.group(1).length();
         int end = end(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
-        boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1));
+        boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1))
+                || !says && directive.group(3) != null && explains(name, lines.subList(plain.size() + 1, end));
         String argument =
                 (says && !LAYING_OUT.contains(name) || names) && directive.group(3) != null ? directive.group(3) : "";
         if (SINCE.containsKey(name) && argument.matches("v?\\d.*")) {
@@ -176,6 +185,19 @@ final class RestructuredText {
         }
     }
 
+    /** Whether a directive that a project made for itself has sentences on its argument. */
+    private static boolean explains(String name, List<String> inside) {
+        if (SILENT.contains(name) || CODE.contains(name)) return false;
+        String paragraph = inside.stream()
+                .dropWhile(line -> line.isBlank() || OPTION.matcher(line).matches())
+                .takeWhile(line -> !line.isBlank())
+                .map(String::strip)
+                .collect(Collectors.joining(" "));
+        return PlainPassages.isProse(paragraph)
+                && Character.isUpperCase(paragraph.charAt(0))
+                && (Assertion.closed(paragraph) || paragraph.contains(". "));
+    }
+
     /** The index behind the lines from {@code from} on that are further in than {@code margin}. */
     private static int end(List<String> lines, int from, int margin) {
         int end = from;
@@ -194,6 +216,8 @@ final class RestructuredText {
                                 ? Objects.requireNonNullElse(role.group(2), role.group())
                                 : role.group(1)));
         text = LINK.matcher(text).replaceAll("$1");
+        if (text.indexOf('\\') >= 0)
+            text = ESCAPED.matcher(text).replaceAll(one -> one.group().equals("\\_") ? "_" : "$0");
         text = CODE_WORDS.matcher(text).replaceAll("\u0001$1\u0001");
         return NAMED.matcher(text).replaceAll("$1").replace('\u0001', '`');
     }
