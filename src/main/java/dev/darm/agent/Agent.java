@@ -12,6 +12,7 @@ import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.AgendaQuery;
+import dev.darm.memory.recall.Breadth;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
@@ -276,7 +277,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                 Optional.empty(),
                 ref -> agenda.isPresent()
                         ? new Recall.Search(agenda.get().question(), Care.QUICK, filter, ref)
-                        : new Recall.Lookup(question, filter, ref));
+                        : new Recall.Lookup(question, filter, hasModel() ? Breadth.WIDE : Breadth.NARROW, ref));
     }
 
     private void search(Inquiry inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
@@ -307,18 +308,18 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             case Found.Context context -> {
                 Choice choice = choice(inquiry, context);
                 Optional<Portion> next = choice.toRead(read, hasModel());
-                if (next.isPresent()) {
+                if (choice.isTooNarrow(hasModel()))
+                    search(
+                            inquiry,
+                            read,
+                            ref -> new Recall.Lookup(inquiry.question(), inquiry.filter(), Breadth.WIDENED, ref));
+                else if (next.isPresent())
                     search(inquiry, next, ref -> new Recall.Read(inquiry.question(), context, next.get(), ref));
-                    return;
-                }
-                String cache = inquiry.filter().equals(MemoryFilter.NONE)
-                        ? "miss"
-                        : "not asked, for it knows no sources, projects or times";
-                infer(
-                        inquiry.after(
-                                course -> (course.has(Course.Kind.RRC) ? course : course.then(Course.Kind.RRC, cache))
-                                        .found(context)),
-                        choice);
+                else
+                    infer(
+                            inquiry.after(course ->
+                                    course.pastTheCache(inquiry.filter()).found(context)),
+                            choice);
             }
         }
     }

@@ -155,7 +155,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     private boolean hasOnlyTheName(Candidate one) {
         List<String> left = left();
         return one.likely().isEmpty()
-                && new Fit(Question.of(question)).kind(one) != Kinds.Finding.THERE
+                && Fit.of(Question.of(question)).kind(one) != Kinds.Finding.THERE
                 && !left.isEmpty()
                 && left.stream().noneMatch(term -> one.terms().stream()
                         .anyMatch(said -> Naming.same(term, said) || Fit.near(term, said)));

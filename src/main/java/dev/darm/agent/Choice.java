@@ -33,6 +33,18 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
         return answersToRead(read, forModel).or(() -> updatesToRead().filter(next -> !read.equals(Optional.of(next))));
     }
 
+    /** Whether only a few claims were looked at, and more must be: these do not answer in the words of the question, or tell that the answer has a past or a rival. */
+    boolean isTooNarrow(boolean forModel) {
+        if (!found.narrow()) return false;
+        return forModel
+                || !(direct instanceof Extraction.Supported answer)
+                || answer.before().isPresent()
+                || !answer.otherwise().isEmpty()
+                || found.candidates().stream().anyMatch(Candidate::told)
+                || Trouble.isToldBy(found.question(timely.question()))
+                || !LiteralAnswer.is(direct, timely.question(), timely.found());
+    }
+
     /** The later words that may take the place of what would be shown, where there is a reranker. */
     private Optional<Portion> updatesToRead() {
         List<Candidate> shown =
@@ -64,6 +76,7 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
         return direct instanceof Extraction.Supported answer
                 && answer.support() >= SURE
                 && answer.candidate().likely().isPresent()
+                && !FilePaths.lacksOne(timely.question(), answer.candidate())
                 && answer.before().isEmpty()
                 && answer.also().isEmpty()
                 && answer.otherwise().isEmpty();

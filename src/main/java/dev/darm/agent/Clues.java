@@ -165,7 +165,7 @@ final class Clues {
         this.language = question.language();
         for (String term : asked)
             kinships.put(term, Kinship.of(kinships.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH, term));
-        this.fit = new Fit(question);
+        this.fit = Fit.of(question);
         this.named = new WholeNames(question.text());
         this.options = question.options();
         this.dates = question.dates();

@@ -4,6 +4,7 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Tier;
 import java.util.Comparator;
 import java.util.List;
@@ -89,6 +90,14 @@ public record Course(String question, List<Stage> stages, Optional<Skepticism.Be
                 "hit: " + how
                         + hit.shardOf().map(node -> ", in the shard of " + node).orElse(""),
                 hit.claims());
+    }
+
+    /** The same with why the cache did not answer, unless that is told already. */
+    Course pastTheCache(MemoryFilter filter) {
+        if (has(Kind.RRC)) return this;
+        return then(
+                Kind.RRC,
+                filter.equals(MemoryFilter.NONE) ? "miss" : "not asked, for it knows no sources, projects or times");
     }
 
     /** The same with what short-term and long-term memory found. */

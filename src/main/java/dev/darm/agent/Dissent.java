@@ -117,7 +117,8 @@ public record Dissent(Candidate candidate, Age age) {
     /** Whether two claims speak of the same and cannot both be true. Two sentences of one passage were meant to be read together. */
     static boolean between(Candidate one, Candidate other) {
         if (one.standing() == Standing.QUARANTINED || other.standing() == Standing.QUARANTINED) return false;
-        if (!areForTheSame(one, other)
+        if (!HeadingScope.mayDisagree(one.claim().text(), other.claim().text())
+                || !areForTheSame(one, other)
                 || SignedNames.differ(one.claim().text(), other.claim().text())
                 || NumberedThings.differ(one.claim().text(), other.claim().text())) return false;
         return HeadingScope.disagree(

@@ -274,7 +274,7 @@ public final class Extraction {
 
     /** Whether the kind of thing that is asked for is not in {@code latest} but beside it: "It was moved to Monday. It takes place in the library." */
     private static boolean leavesItToANeighbour(Question question, Candidate latest, List<Candidate> candidates) {
-        Fit fit = new Fit(question);
+        Fit fit = Fit.of(question);
         Hash passage = latest.sources().getFirst().passage();
         return fit.kind(latest.claim().text()) == Kinds.Finding.MISSING
                 && candidates.stream()
@@ -283,7 +283,7 @@ public final class Extraction {
     }
 
     private static boolean fits(Question question, Candidate best, boolean byTopic) {
-        Fit fit = new Fit(question);
+        Fit fit = Fit.of(question);
         return byTopic ? fit.states(best.claim().text()) : fit.mayAnswer(best) && vouchedFor(question, best);
     }
 

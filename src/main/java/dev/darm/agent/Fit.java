@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.encoding.Asking;
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
+import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
@@ -116,6 +117,8 @@ final class Fit {
     private static final Pattern PRONOUN = Pattern.compile(
             "^(it|its|this|that|these|those|they|their|he|she|both|each|such)\\b", Pattern.CASE_INSENSITIVE);
 
+    private static final LatestReadings<Question, Fit> LATEST = new LatestReadings<>(16, Fit::new);
+
     private final Question question;
     private final Kinds kinds;
     private final List<Transfer> transfers;
@@ -131,7 +134,12 @@ final class Fit {
     /** The role of which the question asks who has it; else empty. */
     private final String role;
 
-    Fit(Question question) {
+    /** That of the latest questions: the ranker, the revision of its best claim and the steps beyond it all want the same. */
+    static Fit of(Question question) {
+        return LATEST.of(question);
+    }
+
+    private Fit(Question question) {
         this.question = question;
         this.kinds = Kinds.askedFor(question);
         this.details = new ContactDetails(question.text());

@@ -24,10 +24,11 @@ final class LiteralAnswer {
         if (answer.candidate().told()
                 && (answer.before().isPresent() || !answer.also().isEmpty())) return false;
         Question question = found.question(text);
+        if (FilePaths.lacksOne(question.text(), answer.candidate())) return false;
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
         return answer.candidate().terms().containsAll(question.terms())
-                && switch (new Fit(question).kind(answer.candidate())) {
+                && switch (Fit.of(question).kind(answer.candidate())) {
                     case THERE -> true;
                     case MISSING -> false;
                     // no form tells a reason, a way, or a yes from a no

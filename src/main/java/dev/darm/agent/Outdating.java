@@ -168,7 +168,7 @@ public final class Outdating {
     }
 
     private Fit fit() {
-        if (fit == null) fit = new Fit(question);
+        if (fit == null) fit = Fit.of(question);
         return fit;
     }
 

@@ -147,8 +147,9 @@ final class Ranker {
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
         Evidence evidence = together.evidence();
+        double[] paths = FilePaths.gains(question.text(), candidates);
         double[] defines = IntStream.range(0, candidates.size())
-                .mapToDouble(place -> DEFINES * together.defined(place))
+                .mapToDouble(place -> DEFINES * (together.defined(place) + paths[place]))
                 .toArray();
         together.restating().ifPresent(place -> defines[place] += RESTATES);
         double[] scores = scores(evidence, candidates, clues, defines);

@@ -178,7 +178,7 @@ final class Relevance {
         Evidence evidence = evidence();
         Question question = found.question(text);
         double[] answers = evidence == Evidence.WORDS ? byWords(question, wanted) : new double[candidates.size()];
-        Optional<Fit> fit = evidence == Evidence.READING ? Optional.of(new Fit(question)) : Optional.empty();
+        Optional<Fit> fit = evidence == Evidence.READING ? Optional.of(Fit.of(question)) : Optional.empty();
         double mostLexical = found.mostLexical();
         double nearest =
                 candidates.stream().mapToDouble(Candidate::meaning).max().orElse(0);

@@ -61,7 +61,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
 
     /** Compares the first of {@code ranked} with the others that speak of the same. */
     static Revision of(Question question, List<Ranker.Ranked> found) {
-        Fit fit = new Fit(question);
+        Fit fit = Fit.of(question);
         Candidate best = first(found, fit);
         List<String> dates = Stream.concat(
                         question.dates().stream().map(NamedDate::narrowestTerm),

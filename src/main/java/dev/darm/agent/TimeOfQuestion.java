@@ -132,7 +132,7 @@ record TimeOfQuestion(String question, Found.Context found) {
         List<String> terms = found.question(question).terms();
         Predicate<Candidate> over =
                 one -> !stated.getOrDefault(one, ValidTime.of(today)).overlaps(ValidTime.of(today));
-        Fit fit = new Fit(found.question(question));
+        Fit fit = Fit.of(found.question(question));
         // the price of a camp next summer does not take the place of where it is
         List<Set<String>> fitting = found.candidates().stream()
                 .filter(over.negate())

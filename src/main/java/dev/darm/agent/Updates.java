@@ -182,7 +182,7 @@ final class Updates {
     /** In how many ways {@code later} is off the question that {@code old} answers, 0 to 3. */
     private int doubts(Candidate later, Candidate old) {
         String text = later.claim().text();
-        if (asked == null) asked = new Fit(question);
+        if (asked == null) asked = Fit.of(question);
         boolean lacksTheKind = asked.kind(old) == Kinds.Finding.THERE && asked.kind(later) == Kinds.Finding.MISSING;
         boolean onAnother = new Whose(question.text(), List.of()).isNotThatOf(text)
                 || Cases.differ(question.text(), text)

@@ -9,6 +9,7 @@ import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.recall.Bench;
+import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
@@ -36,6 +37,9 @@ final class AgentWithNotes implements AutoCloseable {
     private final ActorRef<Agent.Command> agent;
     private final List<String> followed = new ArrayList<>();
 
+    /** Of each search for the last question, whether it was a narrow one. */
+    final List<Boolean> narrow = new ArrayList<>();
+
     /** For how many questions the reranker was asked, and for how many to read more than the best two. */
     int readings;
 
@@ -46,9 +50,15 @@ final class AgentWithNotes implements AutoCloseable {
     }
 
     AgentWithNotes(Optional<? extends Encoder> sentences, Optional<TextModel> model) throws IOException {
+        this(sentences, model, "");
+    }
+
+    /** @param settings of recall */
+    AgentWithNotes(Optional<? extends Encoder> sentences, Optional<TextModel> model, String settings)
+            throws IOException {
         world = new AgentWorld("", model);
         arrived = world.kit.createTestProbe(Object.class);
-        memory = new Bench("a", Bench.settings(""), sentences);
+        memory = new Bench("a", Bench.settings(settings), sentences);
         inbox = arrived.getRef();
         Desk desk = world.desk;
         agent = world.kit.spawn(Agent.create(
@@ -95,13 +105,18 @@ final class AgentWithNotes implements AutoCloseable {
 
     Answer ask(String question, MemoryFilter filter) throws IOException {
         followed.clear();
+        narrow.clear();
         agent.tell(new Agent.Ask(question, filter, inbox.narrow()));
         while (true) {
             switch (arrived.receiveMessage(PATIENCE)) {
                 case Answer answer -> {
                     return answer;
                 }
-                case Recall.Lookup asked -> asked.replyTo().tell(memory.askUnread(asked.question(), asked.filter()));
+                case Recall.Lookup asked -> {
+                    Found found = memory.askUnread(asked.question(), asked.filter(), asked.breadth());
+                    if (found instanceof Found.Context context) narrow.add(context.narrow());
+                    asked.replyTo().tell(found);
+                }
                 case Recall.Read asked -> {
                     if (asked.found().unread() && asked.portion() instanceof Portion.Answers) readings++;
                     if (asked.portion() == Portion.Answers.ALL) readingsOfAll++;

@@ -104,13 +104,13 @@ class RulesOfWordsTest {
                 OptionalDouble.of(likely));
         Clues clues = Clues.of(question, List.of(candidate), Map.of());
 
-        assertThat(new Fit(question).mayAnswer(candidate) && !clues.lacksNumber(0))
+        assertThat(Fit.of(question).mayAnswer(candidate) && !clues.lacksNumber(0))
                 .isEqualTo(may);
     }
 
     @Test
     void whatSomebodyDoesIsToldByWhatTheyDoAndNotByWhatWasDoneToThem() {
-        Fit fit = new Fit(Question.of("What does Halnetvos do?"));
+        Fit fit = Fit.of(Question.of("What does Halnetvos do?"));
         SourceRef page = new SourceRef("people.md", 1, Hash.ZERO);
 
         assertThat(fit.defined(Corpus.candidate(Tier.LTM, "", "Halnetvos restores clocks.", page)))
@@ -134,6 +134,6 @@ class RulesOfWordsTest {
     void theDutiesOfARoleDoNotTellWhoHasIt(String question, String claim, boolean mayAnswer) {
         Candidate said = Corpus.candidate(Tier.LTM, "Board", claim, new SourceRef("a.md", 1, Hash.ZERO));
 
-        assertThat(new Fit(Question.of(question)).mayAnswer(said)).isEqualTo(mayAnswer);
+        assertThat(Fit.of(Question.of(question)).mayAnswer(said)).isEqualTo(mayAnswer);
     }
 }

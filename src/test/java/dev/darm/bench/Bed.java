@@ -23,6 +23,7 @@ final class Bed implements AutoCloseable {
     static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
+    private final Path launcher;
     private final Path folder;
     private final List<String> names = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
@@ -32,13 +33,19 @@ final class Bed implements AutoCloseable {
             .connectTimeout(Duration.ofSeconds(2))
             .build();
 
-    private Bed(Path folder) {
+    private Bed(Path launcher, Path folder) {
+        this.launcher = launcher;
         this.folder = folder;
     }
 
     /** Writes the files, keys and genesis of {@code count} nodes; {@code extra} is added to what they share. */
     static Bed make(int count, String extra) throws IOException, InterruptedException {
-        Bed bed = new Bed(Files.createTempDirectory("darm-bench"));
+        return make(Path.of("."), count, extra);
+    }
+
+    /** The same with the build of another {@code checkout}. */
+    static Bed make(Path checkout, int count, String extra) throws IOException, InterruptedException {
+        Bed bed = new Bed(checkout.resolve("darm"), Files.createTempDirectory("darm-bench"));
         Path conf = Files.createDirectories(bed.folder.resolve("conf"));
         StringBuilder nodes = new StringBuilder();
         List<Integer> free = FreePorts.take(2 * count);
@@ -78,7 +85,7 @@ final class Bed implements AutoCloseable {
     }
 
     private ProcessBuilder launcher(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("./darm"));
+        List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("DARM_NO_BUILD", "1");

@@ -13,10 +13,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Measures what costs a node more, and what does not, the more claims it knows: {@code [--sentences] <documents>…}, about nine claims each. */
+/**
+ * Measures what costs a node more, and what does not, the more claims it knows: {@code [--sentences] <documents>…}, ten claims each. With {@code BESIDE} in the
+ * environment, a node of the build in that checkout, with 7,000 claims, is asked in turns with it.
+ */
 final class KnownBench {
 
     private static final int ASKED = 900;
+    private static final int OTHERS_DOCUMENTS = 700;
+    private static final int TURNS = 6;
+    private static final String AT_ONCE = "darm.consolidation.min-age = 0 s";
     private static final int LOOKS = 50;
     private static final int FED = 10;
     private static final int LOOK_EVERY_MILLIS = 20;
@@ -31,8 +37,7 @@ final class KnownBench {
     public static void main(String[] args) throws Exception {
         boolean sentences = args[0].equals("--sentences");
         for (String documents : List.of(args).subList(sentences ? 1 : 0, args.length)) {
-            try (Bed bed = Bed.make(
-                    1, "darm.consolidation.min-age = 0 s" + (sentences ? "\ndarm.encoding.kind = auto" : ""))) {
+            try (Bed bed = Bed.make(1, AT_ONCE + (sentences ? "\ndarm.encoding.kind = auto" : ""))) {
                 bed.start();
                 bed.stop();
                 new KnownBench(bed).run(Integer.parseInt(documents));
@@ -51,12 +56,46 @@ final class KnownBench {
         Report.line("  start to ready", Report.text("%.1f s, processor %.1f s", millis / 1000.0, bed.cpuSeconds()));
         do Thread.sleep(REST_MILLIS);
         while (bed.status(0).at("/counts/sentence vectors due").asLong() > 0);
-        List<String> questions = new ArrayList<>(Corpus.of(1, documents).questions());
-        Collections.shuffle(questions, new Random(1));
+        List<String> questions = questions(documents);
         times("  a question, asked for the first time", ASKED, i -> ask(questions.get(i % questions.size())));
+        String other = System.getenv().getOrDefault("BESIDE", "");
+        if (!other.isEmpty()) beside(Path.of(other), questions.subList(ASKED, questions.size()));
         times("  status", LOOKS, i -> bed.status(0));
         times("  the page for Prometheus", LOOKS, i -> bed.send(0, "GET", "/metrics", ""));
         times("  one more claim, from feeding to long-term memory", FED, this::learn);
+    }
+
+    private static List<String> questions(int documents) {
+        List<String> questions = new ArrayList<>(Corpus.of(1, documents).questions());
+        Collections.shuffle(questions, new Random(1));
+        return questions;
+    }
+
+    /** The first turn warms the other node up, and no question is asked twice. */
+    private void beside(Path checkout, List<String> questions) throws Exception {
+        try (Bed its = Bed.make(checkout, 1, AT_ONCE);
+                Scratch pages = new Scratch(Files.createTempDirectory("darm-pages"))) {
+            its.start();
+            for (Corpus.Page page : Corpus.of(1, OTHERS_DOCUMENTS).pages())
+                Files.writeString(pages.folder().resolve(page.name()), page.text());
+            its.learn(pages.folder());
+            Thread.sleep(REST_MILLIS);
+            KnownBench other = new KnownBench(its);
+            List<String> others = questions(OTHERS_DOCUMENTS);
+            List<Double> ours = new ArrayList<>();
+            List<Double> theirs = new ArrayList<>();
+            int each = Math.min(questions.size(), others.size()) / TURNS;
+            for (int turn = 0; turn < TURNS; turn++) {
+                int from = turn * each;
+                List<Double> here = millis(each, i -> ask(questions.get(from + i)));
+                List<Double> there = millis(each, i -> other.ask(others.get(from + i)));
+                if (turn == 0) continue;
+                ours.addAll(here);
+                theirs.addAll(there);
+            }
+            report(Report.text("  in turns, %,d questions: this build", ours.size()), ours);
+            report(Report.text("  … the other, with %,d claims", other.known()), theirs);
+        }
     }
 
     private interface Work {
@@ -65,17 +104,28 @@ final class KnownBench {
 
     /** The first third warms up. */
     private static void times(String what, int count, Work work) throws IOException, InterruptedException {
+        report(what, millis(count, work).subList(count / 3, count));
+    }
+
+    private static List<Double> millis(int count, Work work) throws IOException, InterruptedException {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long from = System.nanoTime();
             work.once(i);
-            if (i >= count / 3) millis.add((System.nanoTime() - from) / 1e6);
+            millis.add((System.nanoTime() - from) / 1e6);
         }
+        return millis;
+    }
+
+    private static void report(String what, List<Double> millis) {
         Report.line(
                 what,
                 Report.text(
-                        "p50 %.1f ms, p90 %.1f ms, p99 %.1f ms",
-                        Report.quantile(millis, 0.5), Report.quantile(millis, 0.9), Report.quantile(millis, 0.99)));
+                        "p50 %.1f ms, p90 %.1f ms, p99 %.1f ms, the slowest %.1f ms",
+                        Report.quantile(millis, 0.5),
+                        Report.quantile(millis, 0.9),
+                        Report.quantile(millis, 0.99),
+                        Collections.max(millis)));
     }
 
     private void ask(String question) throws IOException, InterruptedException {

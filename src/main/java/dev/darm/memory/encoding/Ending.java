@@ -66,7 +66,7 @@ public final class Ending {
     private static final Pattern NOT_MADE =
             Pattern.compile("\\b(?:be|being|should|could|will|until|once|unless|whether|back)\\b");
 
-    /** A sentence that fits one of the patterns above as the later has one of these, and most have none. */
+    /** A sentence that fits one of the patterns above as the later has a word that begins with one of these, and most have none. */
     private static final List<String> VERBS = List.of(
             "moved",
             "relocated",
@@ -76,6 +76,7 @@ public final class Ending {
             "given",
             "love",
             "like",
+            "dislike",
             "enjoy",
             "hate",
             "replaced",
@@ -99,7 +100,7 @@ public final class Ending {
             "resolved",
             "done",
             "finished",
-            " over ");
+            "over ");
 
     /** Words by which a sentence tells of no state that holds. */
     private static final Pattern UNSURE = Pattern.compile(
@@ -141,9 +142,18 @@ public final class Ending {
 
     /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
     public static boolean mayEnd(String sentence) {
-        return VERBS.stream().anyMatch(sentence.toLowerCase(Locale.ROOT)::contains)
+        return hasAVerb(sentence.toLowerCase(Locale.ROOT))
                 || Offices.changes(Change.unlabelled(sentence))
                 || SelfCorrections.isOne(sentence);
+    }
+
+    private static boolean hasAVerb(String lower) {
+        for (int at = 0; at < lower.length(); at++) {
+            char first = lower.charAt(at);
+            if (at > 0 && Character.isLetter(lower.charAt(at - 1))) continue;
+            for (String verb : VERBS) if (verb.charAt(0) == first && lower.startsWith(verb, at)) return true;
+        }
+        return false;
     }
 
     /** Who sells a thing no longer owns it, but may still maintain it; who hands it over does neither. */

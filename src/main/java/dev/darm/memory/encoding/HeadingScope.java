@@ -39,11 +39,16 @@ public final class HeadingScope {
 
     /** Whether {@code text} below {@code heading} and {@code other} below {@code otherHeading} speak of the same and cannot both be true. */
     public static boolean disagree(String heading, String text, String otherHeading, String other) {
+        return mayDisagree(text, other) && !tellApart(heading, text, otherHeading, other);
+    }
+
+    /** Whether they do under some headings, which hardly any two sentences do. */
+    public static boolean mayDisagree(String text, String other) {
         // two remarks may tell two cases apart: "…; for children", "…; for adults"
         boolean oneRemark = text.contains("; ") != other.contains("; ");
-        boolean disagree = Saying.of(text).disagrees(Saying.of(other))
+        Saying said = Saying.of(text);
+        return said.isSure() && said.disagrees(Saying.of(other))
                 || oneRemark && withoutRemark(text).disagrees(withoutRemark(other));
-        return disagree && !tellApart(heading, text, otherHeading, other);
     }
 
     /**

@@ -50,6 +50,7 @@ public sealed interface Found {
      * @param unwanted what was found too and somebody called a wrong answer to this question
      * @param known terms of the question that memory has, also where no candidate has them
      * @param unread whether a reranker could read the candidates and has not: it was not asked yet, or did not answer
+     * @param narrow whether only the few best by words were looked at; see {@link Breadth#NARROW}
      */
     record Context(
             List<Candidate> candidates,
@@ -57,7 +58,8 @@ public sealed interface Found {
             Map<String, String> meant,
             List<Candidate> unwanted,
             Set<String> known,
-            boolean unread)
+            boolean unread,
+            boolean narrow)
             implements Found {
 
         public Context {
@@ -66,22 +68,33 @@ public sealed interface Found {
             known = Set.copyOf(known);
         }
 
+        /** One of a wide search. */
+        public Context(
+                List<Candidate> candidates,
+                Map<String, Double> weights,
+                Map<String, String> meant,
+                List<Candidate> unwanted,
+                Set<String> known,
+                boolean unread) {
+            this(candidates, weights, meant, unwanted, known, unread, false);
+        }
+
         public Context(List<Candidate> candidates, Map<String, Double> weights, Map<String, String> meant) {
             this(candidates, weights, meant, List.of(), Set.of(), false);
         }
 
         /** The same with other candidates. */
         public Context with(List<Candidate> others) {
-            return new Context(others, weights, meant, unwanted, known, unread && !others.isEmpty());
+            return new Context(others, weights, meant, unwanted, known, unread && !others.isEmpty(), narrow);
         }
 
         /** The same with candidates that a reranker has read. */
         Context read(List<Candidate> judged) {
-            return new Context(judged, weights, meant, unwanted, known, false);
+            return new Context(judged, weights, meant, unwanted, known, false, narrow);
         }
 
         /** The candidates that {@code words} gave or helped to find; where the index did not answer there are none of these. */
-        static Context of(List<Candidate> candidates, Optional<LexicalIndex.Ranking> words) {
+        static Context of(List<Candidate> candidates, Optional<LexicalIndex.Ranking> words, boolean narrow) {
             return words.map(found -> new Context(
                             candidates,
                             found.weights(),
@@ -90,7 +103,8 @@ public sealed interface Found {
                             found.having().keySet().stream()
                                     .filter(term -> found.having().getOrDefault(term, 0) > 0)
                                     .collect(Collectors.toSet()),
-                            false))
+                            false,
+                            narrow))
                     .orElseGet(() -> new Context(candidates, Map.of(), Map.of()));
         }
 

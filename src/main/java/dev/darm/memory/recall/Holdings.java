@@ -382,8 +382,9 @@ final class Holdings {
         near.forEach((claimId, cosine) -> cosines.put(preferred(claimId), cosine));
         List<MemoryKey> byMeaning = List.copyOf(cosines.keySet());
         // beside words and meaning the n-grams find nothing more, and their scan costs most
-        boolean spared =
-                english && (!byMeaning.isEmpty() || all && searched.knowsEveryTerm() && longTermVectors.size() > MANY);
+        boolean spared = lookup.isNarrow()
+                || english
+                        && (!byMeaning.isEmpty() || all && searched.knowsEveryTerm() && longTermVectors.size() > MANY);
         List<MemoryKey> byVector = question.filter(any -> !spared)
                 .map(vectors -> nearest(vectors, depth, admitted))
                 .orElse(List.of());

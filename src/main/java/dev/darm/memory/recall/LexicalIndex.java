@@ -207,8 +207,9 @@ public final class LexicalIndex implements AutoCloseable {
         Document document = new Document();
         document.add(new StringField(KEY, key.toString(), Field.Store.NO));
         document.add(new BinaryDocValuesField(KEY_OF, new BytesRef(key.toString())));
+        List<String> said = terms(claim);
         TermStream text = new TermStream()
-                .with(terms(claim), OF_THE_CLAIM)
+                .with(said, OF_THE_CLAIM)
                 .with(terms(heading), OF_THE_HEADING)
                 .with(terms(uri), OF_THE_URI);
         document.add(new Field(TEXT, text, WORDS));
@@ -226,6 +227,7 @@ public final class LexicalIndex implements AutoCloseable {
                 .ifPresent(thing -> document.add(new StringField(CHANGES, thing, Field.Store.NO)));
         MinutesIndex.add(document, heading, uri);
         NearbyLines.add(document, uri, line);
+        NarrowSearch.mark(document, claim, said);
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
         if (!leads.isEmpty()) document.add(new NumericDocValuesField(LINE, line));
@@ -258,12 +260,14 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /**
-     * The up to {@code k} memories that the terms of {@code question} describe best; any one of them suffices to be found.
+     * The memories that the terms of a question describe best; any one of them suffices to be found.
      *
-     * @param among where to look; everywhere when it is empty
      * @param beforeLong is run first where many memories have the terms, so that the caller can use the time
      */
-    Ranking search(Question question, int k, Optional<Set<MemoryKey>> among, Runnable beforeLong) throws IOException {
+    Ranking search(RecallMessage.Search order, Runnable beforeLong) throws IOException {
+        Question question = order.question();
+        int k = order.depth();
+        Optional<Set<MemoryKey>> among = order.among();
         List<String> terms = question.terms();
         Language language = question.language();
         if (changed) refresh();
@@ -297,6 +301,8 @@ public final class LexicalIndex implements AutoCloseable {
             beside.addAll(leads(searcher, having.keySet(), among));
             beside.addAll(listed(searcher, question, among));
             for (ScoreDoc near : NearbyLines.of(searcher, question, hits)) beside.add(key(reader, near.doc));
+            if (order.narrow())
+                for (ScoreDoc end : NarrowSearch.endings(searcher, question)) beside.add(key(reader, end.doc));
             return new Ranking(ranking, beside, weights(reader, sought), meant, having);
         } finally {
             searchers.release(searcher);

@@ -109,10 +109,7 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                     searched.tell(new Searched(
                             search.ticket(),
                             Optional.of(index.search(
-                                    search.question(),
-                                    search.depth(),
-                                    search.among(),
-                                    () -> searched.tell(new RecallMessage.Searching(search.ticket()))))));
+                                    search, () -> searched.tell(new RecallMessage.Searching(search.ticket()))))));
             }
         } catch (IOException e) {
             if (command instanceof Find(Search search)) searched.tell(new Searched(search.ticket(), Optional.empty()));

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param vectors of the question, once it is encoded
  * @param pastCache whether the cache may not answer
  * @param reading when a reranker reads what is found
+ * @param breadth {@link Breadth#NARROW} while a {@link NarrowSearch} is tried, or has done
  * @param deepest see {@link Care}
  * @param sieve how far the search has come with {@code filter}
  * @param words what was found by them, where that came before the vectors
@@ -23,6 +24,7 @@ record Lookup(
         Optional<Probe> vectors,
         boolean pastCache,
         Reading reading,
+        Breadth breadth,
         int deepest,
         MemoryFilter filter,
         Sieve sieve,
@@ -40,14 +42,22 @@ record Lookup(
 
     private static final int FEW_OTHERS = 2;
 
-    /** For an answer to a question: the cache's, or what memory holds. */
-    static Lookup ask(RecallMessage.Ask ask) {
+    /** The candidates for an answer. Chosen: what stands behind them hardly ever answers, and judging takes time. */
+    private static final int ANSWERS = 30;
+
+    /**
+     * For an answer to a question: the cache's, or what memory holds.
+     *
+     * @param narrow whether a {@link NarrowSearch} is tried
+     */
+    static Lookup ask(RecallMessage.Ask ask, boolean narrow) {
         return new Lookup(
                 Question.of(ask.question()),
                 false,
                 Optional.empty(),
-                !ask.filter().equals(MemoryFilter.NONE),
+                !ask.filter().equals(MemoryFilter.NONE) || ask.breadth() == Breadth.WIDENED,
                 Reading.ON_REQUEST,
+                ask.breadth() == Breadth.NARROW && !narrow ? Breadth.WIDE : ask.breadth(),
                 Care.FULL.deepest(),
                 ask.filter(),
                 Sieve.NONE,
@@ -62,6 +72,7 @@ record Lookup(
                 Optional.empty(),
                 true,
                 look.care().quick() ? Reading.NEVER : Reading.AT_ONCE,
+                Breadth.WIDE,
                 look.care().deepest(),
                 look.filter(),
                 Sieve.NONE,
@@ -109,11 +120,11 @@ record Lookup(
     }
 
     Lookup with(Optional<Probe> found) {
-        return new Lookup(question, ready, found, pastCache, reading, deepest, filter, sieve, words);
+        return new Lookup(question, ready, found, pastCache, reading, breadth, deepest, filter, sieve, words);
     }
 
     Lookup readied() {
-        return new Lookup(question, true, vectors, pastCache, reading, deepest, filter, sieve, words);
+        return new Lookup(question, true, vectors, pastCache, reading, breadth, deepest, filter, sieve, words);
     }
 
     /** Whether it is {@linkplain Care#quickFor for a list} of the best, of which nobody chooses an answer. */
@@ -123,21 +134,37 @@ record Lookup(
 
     /** The depth of each ranking. */
     int depth(RecallSettings settings) {
-        return Math.min(deepest, settings.depth());
+        return Math.min(isNarrow() ? NarrowSearch.DEPTH : deepest, settings.depth());
+    }
+
+    /** How many candidates it gives. */
+    int most(RecallSettings settings) {
+        boolean plain = reading == Reading.ON_REQUEST && filter.equals(MemoryFilter.NONE);
+        return Math.min(plain ? ANSWERS : deepest, settings.topK());
+    }
+
+    boolean isNarrow() {
+        return breadth == Breadth.NARROW;
+    }
+
+    /** The same where a narrow search did not do. */
+    Lookup wide() {
+        return new Lookup(question, ready, vectors, pastCache, reading, Breadth.WIDE, deepest, filter, sieve, words);
     }
 
     /** The search by words that is due, for the best {@code depth}. */
     RecallMessage.Search search(long ticket, int depth) {
-        return new RecallMessage.Search(ticket, question, sieve.depth(depth), sieve.ranked());
+        return new RecallMessage.Search(ticket, question, sieve.depth(depth), sieve.ranked(), isNarrow());
     }
 
     /** See {@link Sieve#next}. */
     Lookup sifted(List<LexicalIndex.Ranked> found, int depth, Holdings holdings) {
         Sieve further = sieve.next(question, filter, found, depth, holdings);
-        return new Lookup(question, ready, vectors, pastCache, reading, deepest, filter, further, words);
+        return new Lookup(question, ready, vectors, pastCache, reading, breadth, deepest, filter, further, words);
     }
 
     Lookup with(RecallMessage.Searched found) {
-        return new Lookup(question, ready, vectors, pastCache, reading, deepest, filter, sieve, Optional.of(found));
+        return new Lookup(
+                question, ready, vectors, pastCache, reading, breadth, deepest, filter, sieve, Optional.of(found));
     }
 }

@@ -58,7 +58,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     public sealed interface Command {}
 
     /** Finds what answers {@code question}, with a filter past the cache. Always answered: an encoder or index that fails costs its share of a context. Where that is {@linkplain Found.Context#unread unread}, {@link Read} may follow. */
-    public record Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) implements Command {}
+    public record Lookup(String question, MemoryFilter filter, Breadth breadth, ActorRef<Found> replyTo)
+            implements Command {}
 
     /** Has the reranker read a portion of what a {@link Lookup} has {@code found}; the answer is a {@link Found.Context}, still unread where it does not answer. */
     public record Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo)
@@ -259,13 +260,13 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Lookup(String question, MemoryFilter filter, ActorRef<Found> replyTo) -> {
+            case Lookup(String question, MemoryFilter filter, Breadth breadth, ActorRef<Found> replyTo) -> {
                 boolean refused = unwanted.isRefused(question);
                 long ticket = ticket(question, refused || !mayRead(Task.ANSWER), replyTo);
                 run(
                         refused
                                 ? new RecallMessage.Look(question, Care.FULL, filter, ticket)
-                                : new RecallMessage.Ask(question, filter, ticket));
+                                : new RecallMessage.Ask(question, filter, breadth, ticket));
             }
             case Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo) -> {
                 long ticket = portion instanceof Portion.Later ? ticket(replyTo) : ticket(question, true, replyTo);
@@ -352,50 +353,13 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
 
     /** A peer may tell, want and answer; anything else it has no business to say. */
     private void onPeer(RecallMessage message) {
-        switch (message) {
-            case RecallMessage.Tell _,
-                    RecallMessage.Want _,
-                    RecallMessage.Page _,
-                    RecallMessage.AskShard _,
-                    RecallMessage.ShardAnswer _,
-                    RecallMessage.Keep _,
-                    RecallMessage.Kept _,
-                    RecallMessage.WantMeanings _,
-                    RecallMessage.Meanings _ -> run(message);
-            case RecallMessage.Ask _,
-                    RecallMessage.Look _,
-                    RecallMessage.Read _,
-                    RecallMessage.Answered _,
-                    RecallMessage.Heard _,
-                    RecallMessage.InReach _,
-                    RecallMessage.Encoded _,
-                    RecallMessage.Searched _,
-                    RecallMessage.Searching _,
-                    RecallMessage.Judged _,
-                    RecallMessage.Overdue _,
-                    RecallMessage.ShardsLate _,
-                    RecallMessage.Rebalance _,
-                    RecallMessage.Replayed _,
-                    RecallMessage.EncodeAgain _,
-                    RecallMessage.MeanAgain _,
-                    RecallMessage.AskMeanings _,
-                    RecallMessage.Wrong _,
-                    RecallMessage.Gone _,
-                    RecallMessage.Switched _,
-                    RecallMessage.Refresh _,
-                    RecallMessage.Reply _,
-                    Encode _,
-                    RecallMessage.Search _,
-                    RecallMessage.Judge _,
-                    RecallMessage.Index _,
-                    RecallMessage.Unindex _,
-                    RecallMessage.Purge _ ->
-                getContext()
-                        .getLog()
-                        .warn(
-                                "a peer's recall sent {}, which is not for peers",
-                                message.getClass().getSimpleName());
-        }
+        if (message instanceof WireMessage) run(message);
+        else
+            getContext()
+                    .getLog()
+                    .warn(
+                            "a peer's recall sent {}, which is not for peers",
+                            message.getClass().getSimpleName());
     }
 
     private void run(RecallMessage message) {
@@ -486,7 +450,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             encoding++;
             // first, for it takes longest
             CompletableFuture<List<Embedding>> meaning =
-                    next.purpose() instanceof Purpose.ForLookup ? meaning(next.text()) : NOTHING;
+                    next.purpose() instanceof Purpose.ForLookup lookup && lookup.meaning()
+                            ? meaning(next.text())
+                            : NOTHING;
             List<CompletableFuture<Embedding>> making = encodersFor(next).stream()
                     .map(one -> one.checked(next.text()))
                     .toList();

@@ -29,16 +29,13 @@ import java.util.function.UnaryOperator;
  * this node's part of the RRC does not hold, the other nodes' parts are asked, and waited for so long and no longer. (4)
  * Otherwise the words are searched, and what the words and the vector found in STM and LTM is the context. An encoder that
  * fails costs the vector's share of the context, an index that fails the words' share. A quick search for a rare name asks for no vector where the words
- * find a claim that has them all, and a quick list may go by {@link Sketches}.
+ * find a claim that has them all, a quick list may go by {@link Sketches}, and in a large memory a {@link NarrowSearch} comes before (2).
  *
  * <p>Nothing is persisted. {@code Publish} addresses the node's own encoder and lexical index.
  */
 public final class RecallCore {
 
     private static final int PAGE_CHARS = 32_000;
-
-    /** The candidates for an answer. Chosen: what stands behind them hardly ever answers, and judging takes time. */
-    private static final int ANSWERS = 30;
 
     private final RecallSettings settings;
     private final String self;
@@ -167,6 +164,11 @@ public final class RecallCore {
     // ---- looking up
 
     private void onAsk(RecallMessage.Ask ask, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
+        Lookup lookup = Lookup.ask(ask, NarrowSearch.mayDo(ask, holdings.longTermSize(), settings));
+        if (ask.breadth() == Breadth.WIDENED) {
+            begin(ask.ticket(), lookup, effects);
+            return;
+        }
         counts.asked++;
         Optional<Found.Hit> hit = ask.filter().equals(MemoryFilter.NONE)
                 ? reasoned.answerTo(ask.question())
@@ -177,23 +179,29 @@ public final class RecallCore {
             effects.reply(ask.ticket(), new RecallMessage.Reply(hit.get()));
             return;
         }
-        Lookup lookup = Lookup.ask(ask);
         reasoned.lookedUp(lookup.question());
         lookUp(ask.ticket(), lookup, effects);
     }
 
     private void lookUp(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
+        if (lookup.pastCache()) counts.misses++;
+        if (lookup.isNarrow()) search(ticket, lookup, effects);
+        else begin(ticket, lookup, effects);
+    }
+
+    private void begin(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         lookups.put(ticket, lookup);
         if (!sketches.wordsGoFirst(lookup)) encodeQuestion(ticket, lookup, effects);
         // the words are looked for while the encoder reads; that is worth a search in vain only beside a sentence
         // encoder
-        if (lookup.pastCache()) counts.misses++;
         if (lookup.pastCache() || meant) search(ticket, lookup, effects);
     }
 
     private void encodeQuestion(long ticket, Lookup lookup, Effects<Void, RecallMessage, RecallMessage> effects) {
         effects.publish(new RecallMessage.Encode(
-                new Purpose.ForLookup(ticket), lookup.question().text(), earlierEncoders()));
+                new Purpose.ForLookup(ticket, !lookup.isNarrow()),
+                lookup.question().text(),
+                earlierEncoders()));
     }
 
     private void onLookupEncoded(
@@ -220,7 +228,7 @@ public final class RecallCore {
 
     private void missed(long ticket, Lookup lookup, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         counts.misses++;
-        if (meant) goOn(ticket, lookup, now, effects);
+        if (meant || lookup.isNarrow()) goOn(ticket, lookup, now, effects);
         else search(ticket, lookup.readied(), effects);
     }
 
@@ -303,7 +311,15 @@ public final class RecallCore {
             RecallMessage.Searched searched, Instant now, Effects<Void, RecallMessage, RecallMessage> effects) {
         Lookup lookup = lookups.remove(searched.ticket());
         if (lookup == null) return;
-        if (lookup.sieve().goesOn(lookup.filter(), searched.ranked(), lookup.depth(settings), holdings)) {
+        if (lookup.isNarrow() && !lookup.ready()) {
+            if (NarrowSearch.did(lookup, searched, holdings)) {
+                lookups.put(searched.ticket(), lookup.with(searched));
+                encodeQuestion(searched.ticket(), lookup, effects);
+            } else begin(searched.ticket(), lookup.wide(), effects);
+            return;
+        }
+        if (!lookup.isNarrow()
+                && lookup.sieve().goesOn(lookup.filter(), searched.ranked(), lookup.depth(settings), holdings)) {
             sift(searched.ticket(), lookup.sifted(searched.ranked(), lookup.depth(settings), holdings), effects);
             return;
         }
@@ -317,15 +333,9 @@ public final class RecallCore {
 
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
-                lookup,
-                searched,
-                lookup.vectors().filter(any -> !settled),
-                english,
-                Math.min(lookup.pastCache() ? lookup.deepest() : ANSWERS, settings.topK()));
-        if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) counts.shortTermHits++;
-        if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) counts.longTermHits++;
-        if (candidates.isEmpty()) counts.nothing++;
-        Found.Context found = Found.Context.of(candidates, searched.found());
+                lookup, searched, lookup.vectors().filter(any -> !settled), english, lookup.most(settings));
+        if (lookup.breadth() != Breadth.WIDENED) counts.found(candidates);
+        Found.Context found = Found.Context.of(candidates, searched.found(), lookup.isNarrow());
         if (lookup.reading() == Lookup.Reading.AT_ONCE && meant && !candidates.isEmpty() && english)
             effects.publish(readings.begin(searched.ticket(), lookup.question(), found, Readings.Amount.TO_SHOW, now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));
@@ -413,7 +423,7 @@ public final class RecallCore {
         boolean again = outdated.isUnderWay(purpose);
         outdated.ended(purpose);
         switch (purpose) {
-            case Purpose.ForLookup(long ticket) ->
+            case Purpose.ForLookup(long ticket, boolean _) ->
                 onLookupEncoded(ticket, vector.map(any -> Probe.of(made)), now, effects);
             // what has a vector keeps it until the encoder works
             case Purpose.ForEntry _ when again && vector.isEmpty() -> {}

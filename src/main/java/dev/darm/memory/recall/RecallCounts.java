@@ -1,5 +1,7 @@
 package dev.darm.memory.recall;
 
+import java.util.List;
+
 /** The counters of a node's recall since its start; {@link RecallStatistics} says what each counts. */
 final class RecallCounts {
 
@@ -13,6 +15,12 @@ final class RecallCounts {
     long shortTermHits;
     long longTermHits;
     long nothing;
+
+    void found(List<Candidate> candidates) {
+        if (candidates.stream().anyMatch(one -> one.tier() == Tier.STM)) shortTermHits++;
+        if (candidates.stream().anyMatch(one -> one.tier() == Tier.LTM)) longTermHits++;
+        if (candidates.isEmpty()) nothing++;
+    }
 
     /** These with the sizes of now. */
     RecallStatistics with(ShardedCache cache, Holdings holdings, int early, int outdated, String encoder) {

@@ -18,10 +18,10 @@ public sealed interface RecallMessage {
     // ---- told by this node
 
     /** Find what answers {@code question}, with a filter past the cache. Answered by {@link Reply}; no reranker has read that. */
-    record Ask(String question, MemoryFilter filter, long ticket) implements RecallMessage {
+    record Ask(String question, MemoryFilter filter, Breadth breadth, long ticket) implements RecallMessage {
 
         Ask(String question, long ticket) {
-            this(question, MemoryFilter.NONE, ticket);
+            this(question, MemoryFilter.NONE, Breadth.WIDE, ticket);
         }
     }
 
@@ -101,8 +101,10 @@ public sealed interface RecallMessage {
      * Find memories by words. Answered by {@link Searched}; sees every {@link Index} and {@link Unindex} said before it.
      *
      * @param among where to look; everywhere when it is empty
+     * @param narrow whether it is a {@link NarrowSearch}
      */
-    record Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) implements RecallMessage {}
+    record Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among, boolean narrow)
+            implements RecallMessage {}
 
     /** The words of that {@link Search} are so common that it will take a while. */
     record Searching(long ticket) implements RecallMessage {}
@@ -234,7 +236,8 @@ public sealed interface RecallMessage {
     /** The use of a vector that is asked for. */
     sealed interface Purpose {
 
-        record ForLookup(long ticket) implements Purpose {}
+        /** @param meaning whether the sentence vector is wanted too */
+        record ForLookup(long ticket, boolean meaning) implements Purpose {}
 
         record ForEntry(Hash commitment) implements Purpose {}
 

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param rrc the Rapid Retrieval Cache
  * @param topK candidates of a context
  * @param depth of each ranking that is fused
+ * @param narrowFrom the claims of long-term memory from which a {@link NarrowSearch} is tried
  * @param sentenceIndex in which sentence vectors are kept
  * @param candidateCosine below which a vector says nothing, −1 to 1
  * @param maxQuestionChars longer questions are answered but not taught
@@ -28,6 +29,7 @@ public record RecallSettings(
         Rrc rrc,
         int topK,
         int depth,
+        int narrowFrom,
         IndexKind sentenceIndex,
         double candidateCosine,
 
@@ -98,6 +100,7 @@ public record RecallSettings(
                 Rrc.of(recall.section("rrc")),
                 topK,
                 recall.integer("depth", topK, 1000),
+                recall.integer("narrow-from", 0, Integer.MAX_VALUE),
                 recall.choice("sentence-index", IndexKind.class),
                 recall.number("candidate-cosine", -1, 1),
                 recall.integer("max-question-chars", 1, 100_000),

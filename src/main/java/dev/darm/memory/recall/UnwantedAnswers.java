@@ -89,7 +89,8 @@ final class UnwantedAnswers {
                 Stream.concat(context.unwanted().stream(), candidates.getOrDefault(true, List.of()).stream())
                         .toList(),
                 context.known(),
-                notRead);
+                notRead,
+                context.narrow());
     }
 
     /** Marks also a search that found nothing as unread: the sentence encoder might have found something. */

@@ -19,6 +19,7 @@ import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.Asker;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.knowledge.Deception;
+import dev.darm.memory.recall.Breadth;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Care;
 import dev.darm.memory.recall.Found;
@@ -53,7 +54,10 @@ final class MemoryAsTools {
                 return CompletableFuture.completedStage(Optional.empty());
             // a lookup with a filter goes past the cache
             return AskPattern.<Recall.Command, Found>ask(
-                            recall, ref -> new Recall.Lookup(question, MemoryFilter.NONE, ref), timeout, scheduler)
+                            recall,
+                            ref -> new Recall.Lookup(question, MemoryFilter.NONE, Breadth.WIDE, ref),
+                            timeout,
+                            scheduler)
                     .handle((found, late) -> found instanceof Found.Hit hit
                                     && hit.counterpart().isEmpty()
                                     && !Deception.overrides(hit.entry().claim().text())

@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -92,7 +91,12 @@ public final class Bench implements AutoCloseable {
 
     /** The same before a reranker has read it. */
     public Found askUnread(String question, MemoryFilter filter) throws IOException {
-        tell(new RecallMessage.Ask(question, filter, 1));
+        return askUnread(question, filter, Breadth.WIDE);
+    }
+
+    /** The same, as widely as {@code breadth} says. */
+    public Found askUnread(String question, MemoryFilter filter, Breadth breadth) throws IOException {
+        tell(new RecallMessage.Ask(question, filter, breadth, 1));
         return new UnwantedAnswers()
                 .of(
                         question,
@@ -195,8 +199,9 @@ public final class Bench implements AutoCloseable {
         for (Encoder one : earlier)
             if (order.also().contains(one.version()))
                 made.add(one.embed(order.text()).toCompletableFuture().join());
-        if (order.purpose() instanceof RecallMessage.Purpose.ForLookup && Question.isEnglish(order.text()))
-            made.addAll(meaning(order.text()));
+        if (order.purpose() instanceof RecallMessage.Purpose.ForLookup lookup
+                && lookup.meaning()
+                && Question.isEnglish(order.text())) made.addAll(meaning(order.text()));
         return made;
     }
 
@@ -261,9 +266,10 @@ public final class Bench implements AutoCloseable {
             when holdsBack && !(encode.purpose() instanceof RecallMessage.Purpose.ForLookup) -> held.add(encode);
             case RecallMessage.Encode encode ->
                 tell(new RecallMessage.Encoded(encode.purpose(), encoderFails ? List.of() : made(encode)));
-            case RecallMessage.Search(long ticket, Question question, int depth, Optional<Set<MemoryKey>> among) -> {
+            case RecallMessage.Search search -> {
+                long ticket = search.ticket();
                 AtomicBoolean lasts = new AtomicBoolean();
-                LexicalIndex.Ranking found = index.search(question, depth, among, () -> lasts.set(true));
+                LexicalIndex.Ranking found = index.search(search, () -> lasts.set(true));
                 if (lasts.get() && scansAhead) tell(new RecallMessage.Searching(ticket));
                 tell(new RecallMessage.Searched(ticket, Optional.of(found)));
             }

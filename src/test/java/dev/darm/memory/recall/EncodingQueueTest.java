@@ -41,7 +41,7 @@ class EncodingQueueTest {
     @Test
     void theEntriesOfALongChainWaitUntilItIsReadAndQuestionsDoNot() {
         learn(Duration.ofDays(1));
-        queue.add(order(new Purpose.ForLookup(1), "question"), now);
+        queue.add(order(new Purpose.ForLookup(1, true), "question"), now);
 
         assertThat(queue.next(now).map(Encode::text)).hasValue("question");
         assertThat(queue.next(now.plus(EncodingQueue.QUIET))).isEmpty();

@@ -44,13 +44,13 @@ class LexicalIndexTest {
     }
 
     private List<MemoryKey> find(String text) throws IOException {
-        return index.search(Question.of(text), 10, Optional.empty(), () -> {}).ranked().stream()
+        return index.search(best(10, Question.of(text)), () -> {}).ranked().stream()
                 .map(LexicalIndex.Ranked::key)
                 .toList();
     }
 
     private double weightOf(String term) throws IOException {
-        return Objects.requireNonNull(index.search(of(List.of(term), Language.ENGLISH), 10, Optional.empty(), () -> {})
+        return Objects.requireNonNull(index.search(best(10, of(List.of(term), Language.ENGLISH)), () -> {})
                 .weights()
                 .get(term));
     }
@@ -100,7 +100,7 @@ class LexicalIndexTest {
         try (LexicalIndex again = new LexicalIndex(damaged)) {
             again.put(key(Tier.STM, 1), "The collector evaluates alarms.", "", "a.md", 1);
 
-            assertThat(again.search(of(List.of("collector"), Language.ENGLISH), 10, Optional.empty(), () -> {})
+            assertThat(again.search(best(10, of(List.of("collector"), Language.ENGLISH)), () -> {})
                             .ranked())
                     .hasSize(1);
             assertThat(damaged.listAll()).doesNotContain("segments_3", "pending_segments_4");
@@ -126,8 +126,8 @@ class LexicalIndexTest {
         index.put(key(Tier.LTM, 99), "The gateway has a port.", "", "a.md", 1);
 
         assertThat(find("gateway port").getFirst()).isEqualTo(key(Tier.LTM, 99));
-        LexicalIndex.Ranking ranking = index.search(
-                of(List.of("port", "gateway", "unheard"), Language.ENGLISH), 3, Optional.empty(), () -> {});
+        LexicalIndex.Ranking ranking =
+                index.search(best(3, of(List.of("port", "gateway", "unheard"), Language.ENGLISH)), () -> {});
         assertThat(ranking.weights().get("port")).isLessThan(ranking.weights().get("gateway"));
         assertThat(ranking.weights().get("gateway"))
                 .isLessThan(ranking.weights().get("unheard"));
@@ -177,7 +177,7 @@ class LexicalIndexTest {
         StringBuilder many = new StringBuilder("buoy");
         for (int i = 0; i < 5000; i++) many.append(" w").append(i);
         assertThat(find(many.toString())).hasSize(1);
-        assertThat(index.search(of(List.of(), Language.ENGLISH), 5, Optional.empty(), () -> {})
+        assertThat(index.search(best(5, of(List.of(), Language.ENGLISH)), () -> {})
                         .ranked())
                 .isEmpty();
     }
@@ -194,8 +194,7 @@ class LexicalIndexTest {
         index.put(key(Tier.STM, 7), "Dan: No idea.", "Dan" + at + "5", "other.txt", 7);
         index.put(key(Tier.STM, 8), "Nobody knows.", "Notes", "chat.txt", 7);
 
-        LexicalIndex.Ranking found =
-                index.search(of(List.of("greenhous"), Language.ENGLISH), 10, Optional.empty(), () -> {});
+        LexicalIndex.Ranking found = index.search(best(10, of(List.of("greenhous"), Language.ENGLISH)), () -> {});
 
         assertThat(found.ranked()).extracting(LexicalIndex.Ranked::key).containsExactly(key(Tier.STM, 4));
         assertThat(found.beside()).containsExactlyInAnyOrder(key(Tier.STM, 2), key(Tier.STM, 3), key(Tier.LTM, 5));
@@ -270,15 +269,15 @@ class LexicalIndexTest {
                 "Die Leiter ist im Mai fällig.");
         for (int at = 0; at < claims.size(); at++) index.put(key(Tier.LTM, at), claims.get(at), "", "a.md", at + 1);
 
-        assertThat(index.search(of(List.of("beitrag"), Language.GERMAN), 10, Optional.empty(), () -> {})
+        assertThat(index.search(best(10, of(List.of("beitrag"), Language.GERMAN)), () -> {})
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 0), key(Tier.LTM, 1));
-        assertThat(index.search(of(List.of("holzleit"), Language.GERMAN), 10, Optional.empty(), () -> {})
+        assertThat(index.search(best(10, of(List.of("holzleit"), Language.GERMAN)), () -> {})
                         .ranked())
                 .extracting(LexicalIndex.Ranked::key)
                 .containsExactly(key(Tier.LTM, 2));
-        assertThat(index.search(of(List.of("beitrag"), Language.ENGLISH), 10, Optional.empty(), () -> {})
+        assertThat(index.search(best(10, of(List.of("beitrag"), Language.ENGLISH)), () -> {})
                         .ranked())
                 .hasSize(1);
     }
@@ -293,8 +292,7 @@ class LexicalIndexTest {
                 index.put(key(Tier.LTM, 100 * word + end), "Das ist der " + term + end + "ock.", "", "a.md", 1);
         }
 
-        assertThat(index.search(of(terms, Language.GERMAN), 10, Optional.empty(), () -> {})
-                        .ranked())
+        assertThat(index.search(best(10, of(terms, Language.GERMAN)), () -> {}).ranked())
                 .hasSize(10);
     }
 
@@ -303,5 +301,9 @@ class LexicalIndexTest {
         Map<String, String> words = new LinkedHashMap<>();
         terms.forEach(term -> words.put(term, term));
         return new Question("", "", language, Question.Asks.THING, words, Set.of());
+    }
+
+    private static RecallMessage.Search best(int depth, Question question) {
+        return new RecallMessage.Search(1, question, depth, Optional.empty(), false);
     }
 }

@@ -420,7 +420,7 @@ class RecallCoreTest {
 
     @Test
     void whatRecallSaysCannotBeToldToIt() {
-        assertThatThrownBy(() -> a.tell(new RecallMessage.Search(1, Question.of(""), 1, Optional.empty())))
+        assertThatThrownBy(() -> a.tell(new RecallMessage.Search(1, Question.of(""), 1, Optional.empty(), false)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("Search");
     }

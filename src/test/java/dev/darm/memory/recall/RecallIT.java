@@ -65,7 +65,7 @@ class RecallIT {
         Found ask(String question) throws Exception {
             return AskPattern.<Recall.Command, Found>ask(
                             recall,
-                            replyTo -> new Recall.Lookup(question, MemoryFilter.NONE, replyTo),
+                            replyTo -> new Recall.Lookup(question, MemoryFilter.NONE, Breadth.WIDE, replyTo),
                             Duration.ofSeconds(5),
                             kit.scheduler())
                     .toCompletableFuture()
