@@ -32,6 +32,8 @@ record Definition(String term, int indent, int inset, List<String> lines) {
     private static final Pattern BESIDE =
             Pattern.compile("^(-\\S.{0,60}?|\\S{1,24})(?:(?<=^\\d{1,3})\\s{2,}- |\\s{2,})(?=\\S)");
 
+    private static final Pattern SETTING = Pattern.compile(" *+\\p{Alnum}++_\\w++ ++\\p{Lu}\\p{Ll}");
+
     /** A gap that justified prose does not have. */
     private static final int WIDE_GAP = 3;
 
@@ -45,7 +47,7 @@ record Definition(String term, int indent, int inset, List<String> lines) {
         int terms = 1;
         while (terms < lines.size() && BlockMarks.indent(lines.get(terms)) == indent) terms++;
         int inset = terms < lines.size() ? BlockMarks.indent(lines.get(terms)) : indent;
-        int column = terms == 1 ? explanation(first, inset - indent) : 0;
+        int column = terms == 1 || terms == lines.size() && isWrapped(lines) ? explanation(first, inset - indent) : 0;
         if (column > 0) {
             String term = first.substring(0, column).strip().replaceFirst("(?<=^\\d{1,3}) +-$", "");
             return Optional.of(new Definition(
@@ -74,6 +76,13 @@ record Definition(String term, int indent, int inset, List<String> lines) {
                 ? Optional.of(new Definition(
                         term, indent, indent + USUAL_INSET, List.of(term + ": " + text.substring(USUAL_INSET))))
                 : Optional.empty();
+    }
+
+    /** Whether the name of a setting and a wide gap begin {@code lines}, and the explanation goes on below that name. */
+    private static boolean isWrapped(List<String> lines) {
+        return fillsLine(lines.getFirst())
+                && SETTING.matcher(lines.getFirst()).lookingAt()
+                && lines.stream().skip(1).noneMatch(Definition::fillsLine);
     }
 
     /** Whether {@code line} is a whole entry, as each line of a list of exit codes is. */

@@ -21,6 +21,11 @@ final class DefinitionLists {
             String term = lines.get(at).strip();
             if (term.isEmpty() || term.length() > LONGEST_TERM || term.startsWith("#") || Assertion.closed(term))
                 continue;
+            boolean apart = below > at + 1;
+            if (apart
+                    && (BlockMarks.listMark(term) > 0
+                            || BlockMarks.rule(term)
+                            || BlockMarks.fence(term).isPresent())) continue;
             String definition = lines.get(below).substring(1).strip();
             // code and a point are a label that ClaimExtractor puts before each sentence; any other term needs them in
             // one
@@ -28,7 +33,6 @@ final class DefinitionLists {
                     term.matches("`[^`]+`") && !definition.isEmpty() && !Character.isLowerCase(definition.charAt(0));
             String named = term + (label ? "." : MarkdownInline.plain(term).endsWith(":") ? "" : ":");
             String said = label ? definition : InnerPoints.joined(definition);
-            boolean apart = below > at + 1;
             lines.set(at, apart ? "" : named);
             lines.set(below, apart ? named + " " + said : said);
         }

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Fences of Markdown that are no plain block of code, rewritten line for line. All that reads later, also the heads of earlier builds, takes a fence for code that
@@ -16,6 +15,8 @@ final class Fences {
 
     /** The marks, and what follows them. */
     private static final Pattern FENCE = Pattern.compile("\\s*+(`{3,}+|~{3,}+)\\s*+([^`]*+)");
+
+    private static final Pattern WITH_A_LANGUAGE = Pattern.compile("\\s*+(?:```|~~~) ?\\p{L}[^`]*+");
 
     /** A line at the top of an admonition that says how it looks. */
     private static final Pattern OPTION = Pattern.compile("\\s*+:?(title|collapse|icon|color|class):(.*)");
@@ -49,6 +50,7 @@ final class Fences {
                 lines.set(at, ":::");
             } else at = overCode(lines, at, fence.group(1));
         }
+        joinUnclosed(lines);
         return lines;
     }
 
@@ -61,11 +63,7 @@ final class Fences {
     private static int overCode(List<String> lines, int opening, String marks) {
         int end = opening + 1;
         while (end < lines.size() && !closes(lines.get(end), marks)) end++;
-        if (end == lines.size()) return end;
-        if (marks.length() == 3) {
-            forgottenEnd(lines, opening, end, marks);
-            return end;
-        }
+        if (end == lines.size() || marks.length() == 3) return end;
         String own = marks.substring(0, 3);
         String other = own.equals("```") ? "~~~" : "```";
         List<String> code = lines.subList(opening + 1, end);
@@ -74,12 +72,23 @@ final class Fences {
         return end;
     }
 
-    /** Where one block was not closed before the next began, both are one: else that beginning would end it, and the end of the next would begin code. */
-    private static void forgottenEnd(List<String> lines, int opening, int end, String marks) {
-        int[] within = IntStream.range(opening + 1, end)
-                .filter(at -> lines.get(at).strip().startsWith(marks))
-                .toArray();
-        if (within.length % 2 == 1 && BlockMarks.fence(lines.get(within[0])).isPresent()) lines.set(within[0], "");
+    /**
+     * Where code would be open at the end, one block was not closed before the next began: that beginning would end it, and the end of the next would begin code. The
+     * two are made one.
+     */
+    private static void joinUnclosed(List<String> lines) {
+        int joint = -1;
+        String open = "";
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            boolean wasOpen = !open.isEmpty();
+            open = BlockMarks.fenceBehind(line, open);
+            if (joint < 0
+                    && wasOpen
+                    && open.isEmpty()
+                    && WITH_A_LANGUAGE.matcher(line).matches()) joint = at;
+        }
+        if (!open.isEmpty() && joint >= 0) lines.set(joint, "");
     }
 
     private static boolean hasFence(List<String> code, String marks) {

@@ -41,9 +41,19 @@ record NestedFences(List<String> lines, BitSet quoted) {
             if (isClosedWithinItsItem(at, fence)) lines.set(at, marks + nested.group("fence"));
             return;
         }
+        String whole = marksOf(nested.group("fence"));
+        int end = endOfQuoted(at + 1, depth, whole);
+        boolean closed =
+                end < lines.size() && unquoted(lines.get(end), depth).strip().startsWith(whole);
+        // it may then be code that shows a quotation, or be commented out
+        if (!closed
+                && (BlockMarks.indent(marks) >= MarkdownPassages.INSET
+                        || lines.get(end - 1).stripTrailing().endsWith("-->"))) return;
         quoted.set(at);
-        lines.set(at, unquoted(marks + nested.group("fence"), depth));
-        unquoteCode(at + 1, depth, marksOf(nested.group("fence")));
+        lines.set(at, marks + nested.group("fence"));
+        for (int line = at; line < (closed ? end + 1 : end); line++) lines.set(line, unquoted(lines.get(line), depth));
+        // code ends with its quotation; where a line only lacks the mark, its writer has left that out
+        if (!closed && end < lines.size() && lines.get(end).isBlank()) lines.set(end, whole);
     }
 
     /** All of them: a long fence may hold shorter ones. */
@@ -56,24 +66,22 @@ record NestedFences(List<String> lines, BitSet quoted) {
     /** An item may also only speak of these marks. */
     private boolean isClosedWithinItsItem(int at, String fence) {
         int margin = BlockMarks.indent(lines.get(at));
-        for (String line : lines.subList(at + 1, lines.size())) {
-            if (line.strip().startsWith(fence)) return line.strip().chars().allMatch(c -> c == fence.charAt(0));
-            if (BlockMarks.listMark(line) > 0 && BlockMarks.indent(line) <= margin) return false;
+        for (int next = at + 1; next < lines.size(); next++) {
+            String line = lines.get(next);
+            boolean outside = !line.isBlank() && BlockMarks.indent(line) <= margin;
+            if (outside && (BlockMarks.listMark(line) > 0 || lines.get(next - 1).isBlank())) return false;
+            if (line.strip().startsWith(fence)) return line.strip().equals(marksOf(line.strip()));
         }
         return false;
     }
 
-    /** Code that nobody closed ends with its quotation, at an empty line. Where a line only lacks the mark, its writer has left that out. */
-    private void unquoteCode(int from, int depth, String fence) {
-        for (int at = from; at < lines.size(); at++) {
-            String line = lines.get(at);
-            if (line.isBlank()) {
-                lines.set(at, fence);
-                return;
-            }
-            lines.set(at, unquoted(line, depth));
-            if (!line.stripLeading().startsWith(">") || lines.get(at).strip().startsWith(fence)) return;
-        }
+    /** The first line from {@code from} on that closes {@code fence} or is not quoted; the number of lines where there is none. */
+    private int endOfQuoted(int from, int depth, String fence) {
+        int at = from;
+        while (at < lines.size()
+                && lines.get(at).stripLeading().startsWith(">")
+                && !unquoted(lines.get(at), depth).strip().startsWith(fence)) at++;
+        return at;
     }
 
     /** Without {@code depth} marks at most, for code may begin with one too. The indentation before them goes as that of the text around does. */

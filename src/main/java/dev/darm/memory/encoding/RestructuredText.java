@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * reStructuredText without its marks, line by line, so that numbers hold. Hints and other remarks stand where they were; pictures, tables of
@@ -54,9 +53,9 @@ final class RestructuredText {
             option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown
             card grid-item-card collapse""");
 
-    /** Their text may look like prose, and is no part of what the document says. */
-    private static final Set<String> SILENT = StopWords.words(
-            "raw todo comment meta image include toctree index math graphviz uml mermaid ifconfig replace list-table csv-table");
+    /** The same, as projects name those that they make for themselves. */
+    private static final Pattern NAMING_TOO = Pattern.compile(
+            "(?:[\\w-]*[-_:])?(?:conf(?:ig)?|setting|opt(?:ion)?|var(?:iable)?|param(?:eter)?|property|command|signal|event)");
 
     /** Their text is code, which stays indented. */
     private static final Set<String> CODE = StopWords.words(
@@ -146,7 +145,7 @@ final class RestructuredText {
         int end = end(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1))
-                || !says && directive.group(3) != null && explains(name, lines.subList(plain.size() + 1, end));
+                || NAMING_TOO.matcher(name).matches();
         String argument =
                 (says && !LAYING_OUT.contains(name) || names) && directive.group(3) != null ? directive.group(3) : "";
         if (SINCE.containsKey(name) && argument.matches("v?\\d.*")) {
@@ -183,19 +182,6 @@ final class RestructuredText {
             for (String line : inside)
                 plain.add(CODE.contains(name) && !OPTION.matcher(line).matches() ? line : "");
         }
-    }
-
-    /** Whether a directive that a project made for itself has sentences on its argument. */
-    private static boolean explains(String name, List<String> inside) {
-        if (SILENT.contains(name) || CODE.contains(name)) return false;
-        String paragraph = inside.stream()
-                .dropWhile(line -> line.isBlank() || OPTION.matcher(line).matches())
-                .takeWhile(line -> !line.isBlank())
-                .map(String::strip)
-                .collect(Collectors.joining(" "));
-        return PlainPassages.isProse(paragraph)
-                && Character.isUpperCase(paragraph.charAt(0))
-                && (Assertion.closed(paragraph) || paragraph.contains(". "));
     }
 
     /** The index behind the lines from {@code from} on that are further in than {@code margin}. */

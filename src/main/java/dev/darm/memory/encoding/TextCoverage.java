@@ -114,7 +114,10 @@ public record TextCoverage(List<ExtractedClaim> claims, List<Line> leftOut) {
                     MARKUP.in(line) || !line.isEmpty() && !Character.isLetter(line.charAt(0))
                             ? NO_WORDS.matcher(line).replaceAll(" ")
                             : line);
-            if (!isLearned(words(plain), at + 1, said))
+            List<String> words = words(plain);
+            boolean goesOn = at > 0 && lines.get(at - 1).stripTrailing().endsWith("\u2010") && !words.isEmpty();
+            // the end of a word that a manual page has parted stands in no claim by itself
+            if (!isLearned(words.subList(goesOn ? 1 : 0, words.size()), at + 1, said))
                 found.add(new Line(at + 1, code ? Kind.CODE : kind(lines, at), line.strip()));
         }
         return found;

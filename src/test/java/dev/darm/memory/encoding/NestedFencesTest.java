@@ -81,6 +81,11 @@ class NestedFencesTest {
                 "> ```sh\nlamp --on\n```\n",
                 "```sh\nlamp --on\n\nThen put it out:\n\n```sh\nlamp --off\n```\n",
                 "```sh\nlamp --on\n```sh\n\nThen put it out:\n\n```sh\nlamp --off\n```\n",
+                "```md\nWrite this:\n```sh\nlamp --on\n```\n```\n",
+                "```\nlamp --on\n```sh\n\nThen put it out:\n\n```\nlamp --off\n```\n",
+                "<!-- old\n> ```sh\n> lamp --on -->\n",
+                "- ```\n  lamp --on\n\nThen put it out:\n\n```\nlamp --off\n```\n",
+                "Type:\n\n    > ```\n    lamp\n",
                 "- ``` begins code\n- and ends it\n",
                 "````markdown\n> ```sh\n> lamp --on\n````\n"
             })

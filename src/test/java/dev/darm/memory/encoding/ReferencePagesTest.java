@@ -33,6 +33,36 @@ class ReferencePagesTest {
                 .noneMatch(one -> one.contains("twelve millimetres") && one.contains("--dim"));
     }
 
+    private static final String MANUAL = """
+            LAMP(1)                General Commands Manual                LAMP(1)
+
+            CONFIGURATION
+                   The settings of the lamp stand in one file, and do not depend on each other in\u2010
+                   directly either.
+
+                   no_trim_wick       If set to 1, the lamp won't trim
+                   its wick at night
+            """;
+
+    @Test
+    void anExplanationMayGoOnBelowTheNameOfItsSetting() {
+        assertThat(ReadClaims.texts("lamp.txt", MANUAL))
+                .contains("no_trim_wick: If set to 1, the lamp won't trim its wick at night.");
+    }
+
+    @Test
+    void theEndOfAPartedWordIsNotToldAsLeftOut() {
+        assertThat(TextCoverage.of("lamp.txt", MANUAL, ReadClaims.reading("lamp.txt", MANUAL))
+                        .leftOut())
+                .noneMatch(line -> line.number() == 5);
+    }
+
+    @Test
+    void anItemIsNoTerm() {
+        assertThat(ReadClaims.texts("a.md", "- The lamp is blue\n\n: The boiler is red.\n"))
+                .noneMatch(one -> one.contains("blue") && one.contains("red"));
+    }
+
     @Test
     void anItemThatLeadsToIndentedCodeIsAClaim() {
         String steps = """
@@ -60,7 +90,7 @@ class ReferencePagesTest {
 
                     A longer wick gives more light and more soot.
 
-                .. todo:: Soot
+                .. fixme:: Soot
 
                     The lamp should sweep its own chimney one day.
                 """;
