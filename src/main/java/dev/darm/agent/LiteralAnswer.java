@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +16,9 @@ final class LiteralAnswer {
 
     private static final Pattern ASKS_FOR_A_THING = Pattern.compile("(?i)^\\W*(?:what|which)\\b");
 
+    /** The terms of a question have only the parts of such a name, which may stand anywhere in a claim. */
+    private static final Pattern SNAKE_CASE = Pattern.compile("(?<![\\w.-])\\p{Alnum}++(?:_\\p{Alnum}++)++(?![.-]\\w)");
+
     private LiteralAnswer() {}
 
     /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
@@ -24,10 +28,14 @@ final class LiteralAnswer {
         if (answer.candidate().told()
                 && (answer.before().isPresent() || !answer.also().isEmpty())) return false;
         Question question = found.question(text);
-        if (FilePaths.lacksOne(question.text(), answer.candidate())) return false;
+        // any option or command passes for a way, whatever it does
+        if (Kinds.asksForAWay(text) || FilePaths.lacksOne(question.text(), answer.candidate())) return false;
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
         return answer.candidate().terms().containsAll(question.terms())
+                && SNAKE_CASE.matcher(text).results().allMatch(name -> answer.candidate()
+                        .terms()
+                        .contains(name.group().toLowerCase(Locale.ROOT)))
                 && switch (Fit.of(question).kind(answer.candidate())) {
                     case THERE -> true;
                     case MISSING -> false;

@@ -19,11 +19,16 @@ class FilePathsTest {
                     Lantern will keep backups of all open notes. Backups are stored in `~/.cache/lantern/saved` until a note is closed.
 
                     The key of the shed hangs behind the kitchen door. The printed logs of the boiler lie in the cellar.
+
+                    The tax folder is on the top shelf in the study.
+
+                    Scans from the tax folder are in ~/Documents/tax.
                     """);
 
             assertThat(agent.ask("Where does lantern keep its backups?").text()).contains("~/.cache/lantern/saved");
             assertThat(agent.ask("Where are the printed logs of the boiler?").text())
                     .contains("in the cellar");
+            assertThat(agent.ask("Where is the tax folder?").text()).contains("top shelf");
         }
     }
 }

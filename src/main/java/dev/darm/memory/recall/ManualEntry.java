@@ -7,6 +7,7 @@ import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,11 @@ public final class ManualEntry {
             "option flag switch argument parameter setting directive environment variable key subcommand function method field property format specifier");
 
     private static final List<String> NUMBERING = Terms.of("exit return error code status value");
+
+    private static final List<String> EXIT = Terms.of("exit");
+
+    /** Words of the headings below which manuals list their exit codes. */
+    private static final List<String> ENDING = Terms.of("exit return error code status diagnostics");
 
     /** The options that a claim begins with, up to the colon or the dash before what they do. */
     private static final Pattern OPENING =
@@ -133,7 +139,10 @@ public final class ManualEntry {
     private static boolean asksNoMore(Question question, String name, Candidate entry) {
         Set<String> rest = besides(question, name);
         if (isNameLine(entry.heading())) return rest.isEmpty();
-        (name.chars().allMatch(Character::isDigit) ? NUMBERING : NAMING).forEach(rest::remove);
+        boolean number = name.chars().allMatch(Character::isDigit);
+        // a level of a setting has a number too
+        if (number && rest.containsAll(EXIT) && Collections.disjoint(Terms.of(entry.heading()), ENDING)) return false;
+        (number ? NUMBERING : NAMING).forEach(rest::remove);
         return isPlaced(entry, rest);
     }
 
