@@ -55,14 +55,16 @@ class NarrowSearchTest {
     }
 
     @Test
-    void soItIsForAnotherValueAndForAWordThatNoClaimOnTheNameHas() throws IOException {
+    void soItIsForAnotherValueAWordThatNoClaimOnTheNameHasAndAThingOfNoKind() throws IOException {
         try (AgentWithNotes agent = memory(0)) {
             agent.learn("2026-06-09.md", "Jorun lives in Gotha.\n");
             agent.learn("fees.md", "The fee is twelve euros.\n");
 
             assertThat(agent.ask(HOME).text()).contains("Gotha");
             assertThat(agent.narrow).containsExactly(true, false);
-            agent.ask("Which fee does Jorun owe?");
+            agent.ask("How much is the fee of Jorun?");
+            assertThat(agent.narrow).containsExactly(false);
+            agent.ask("Which harp does Jorun own?");
             assertThat(agent.narrow).containsExactly(false);
         }
     }

@@ -5,6 +5,7 @@ import dev.darm.memory.encoding.Language;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StringField;
@@ -15,7 +16,7 @@ import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * The search of a large memory for a question that names a thing, and of which one claim has every word: only the few best by words are looked at. The sentence
+ * The search of a large memory for who, when, where or how much of a thing that is named, where one claim has every word: only the few best by words are looked at. The sentence
  * encoder is not asked, and no vectors are scanned, whose number grows with memory.
  *
  * <p>What revises that claim has most of its words, and so is among those few; but for the {@link Ending} of a state, which may have only the name: "Ada moved to
@@ -29,6 +30,10 @@ final class NarrowSearch {
     /** With more claims beside the ranked ones, the search is a wide one: one of them might be missed. */
     private static final int MOST_BESIDE = 8;
 
+    /** Whether a claim answers "what" or "how" only its rivals tell, and these may have other words. */
+    private static final Set<Question.Asks> TOLD_BY_FORM =
+            Set.of(Question.Asks.WHO, Question.Asks.WHEN, Question.Asks.WHERE, Question.Asks.AMOUNT);
+
     private static final String ENDING = "ending";
 
     private NarrowSearch() {}
@@ -39,6 +44,7 @@ final class NarrowSearch {
         Question question = Question.of(ask.question());
         return ask.filter().looksEverywhere()
                 && question.language() == Language.ENGLISH
+                && TOLD_BY_FORM.contains(question.asks())
                 && !question.names().isEmpty();
     }
 
