@@ -59,7 +59,8 @@ final class KnownBench {
         List<String> questions = questions(documents);
         times("  a question, asked for the first time", ASKED, i -> ask(questions.get(i % questions.size())));
         String other = System.getenv().getOrDefault("BESIDE", "");
-        if (!other.isEmpty()) beside(Path.of(other), questions.subList(ASKED, questions.size()));
+        if (!other.isEmpty())
+            beside(Path.of(other), questions.stream().skip(ASKED).toList());
         times("  status", LOOKS, i -> bed.status(0));
         times("  the page for Prometheus", LOOKS, i -> bed.send(0, "GET", "/metrics", ""));
         times("  one more claim, from feeding to long-term memory", FED, this::learn);
@@ -73,6 +74,10 @@ final class KnownBench {
 
     /** The first turn warms the other node up, and no question is asked twice. */
     private void beside(Path checkout, List<String> questions) throws Exception {
+        if (questions.size() < TURNS) {
+            Report.line("  in turns", "left out: so few documents leave no new questions");
+            return;
+        }
         try (Bed its = Bed.make(checkout, 1, AT_ONCE);
                 Scratch pages = new Scratch(Files.createTempDirectory("darm-pages"))) {
             its.start();
