@@ -141,8 +141,8 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         List<Candidate> others = found.candidates().stream()
                 .filter(one -> !one.claim().equals(claim.claim()) && !(namesake && hasFirstNameOnly(one)))
                 .toList();
-        Found.Context rest =
-                new Found.Context(others, found.weights(), found.meant(), List.of(), found.known(), found.unread());
+        Found.Context rest = new Found.Context(
+                others, found.weights(), found.meant(), List.of(), found.known(), found.unread(), false);
         Extraction.Outcome outcome = Extraction.of(timely.question(), rest, caution);
         if (!leadsTo(outcome) && others.stream().anyMatch(this::hasFirstNameOnly))
             outcome = Extraction.of(timely.question().replace(name, firstName().orElseThrow()), rest, caution);

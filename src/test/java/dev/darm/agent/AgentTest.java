@@ -245,7 +245,7 @@ class AgentTest {
         TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
         world.agent.tell(new Agent.Ask(QUESTION, MemoryFilter.NONE, reply.getRef()));
 
-        Found unread = new Found.Context(List.of(DOOR), Map.of(), Map.of(), List.of(), Set.of(), true);
+        Found unread = new Found.Context(List.of(DOOR), Map.of(), Map.of(), List.of(), Set.of(), true, false);
         world.recall.expectMessageClass(Recall.Lookup.class).replyTo().tell(unread);
         world.recall.expectMessageClass(Recall.Read.class).replyTo().tell(unread);
 

@@ -258,6 +258,7 @@ class ExtractionTest {
                 Map.of(),
                 List.of(wrong),
                 Set.of(),
+                false,
                 false);
 
         assertThat(Extraction.of("How much does the plumber charge?", found, CAUTION))

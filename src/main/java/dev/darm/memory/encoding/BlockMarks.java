@@ -77,12 +77,16 @@ public final class BlockMarks {
     static Optional<String> fence(String line) {
         String text = line.strip();
         if (!text.startsWith("```") && !text.startsWith("~~~")) return Optional.empty();
-        char c = text.charAt(0);
-        int end = SHORTEST_FENCE;
-        while (end < text.length() && text.charAt(end) == c) end++;
-        return c == '`' && text.indexOf('`', end) >= 0
+        return text.charAt(0) == '`' && text.indexOf('`', marksOf(text).length()) >= 0
                 ? Optional.empty()
                 : Optional.of(text.substring(0, SHORTEST_FENCE));
+    }
+
+    /** All the marks that {@code fence} begins with: a long fence may hold shorter ones. */
+    static String marksOf(String fence) {
+        int end = 0;
+        while (end < fence.length() && fence.charAt(end) == fence.charAt(0)) end++;
+        return fence.substring(0, end);
     }
 
     /** The line under the head of a table: cells of dashes, with colons for alignment, and at least one bar. */

@@ -26,7 +26,7 @@ record NestedFences(List<String> lines, BitSet quoted) {
             if (open.isEmpty()) plain.unnest(at);
             String line = plain.lines.get(at);
             if (!open.isEmpty()) open = BlockMarks.fenceBehind(line, open);
-            else if (BlockMarks.fence(line).isPresent()) open = marksOf(line.strip());
+            else if (BlockMarks.fence(line).isPresent()) open = BlockMarks.marksOf(line.strip());
         }
         return plain;
     }
@@ -41,7 +41,7 @@ record NestedFences(List<String> lines, BitSet quoted) {
             if (isClosedWithinItsItem(at, fence)) lines.set(at, marks + nested.group("fence"));
             return;
         }
-        String whole = marksOf(nested.group("fence"));
+        String whole = BlockMarks.marksOf(nested.group("fence"));
         int end = endOfQuoted(at + 1, depth, whole);
         boolean closed =
                 end < lines.size() && unquoted(lines.get(end), depth).strip().startsWith(whole);
@@ -56,13 +56,6 @@ record NestedFences(List<String> lines, BitSet quoted) {
         if (!closed && end < lines.size() && lines.get(end).isBlank()) lines.set(end, whole);
     }
 
-    /** All of them: a long fence may hold shorter ones. */
-    private static String marksOf(String fence) {
-        int end = 0;
-        while (end < fence.length() && fence.charAt(end) == fence.charAt(0)) end++;
-        return fence.substring(0, end);
-    }
-
     /** An item may also only speak of these marks. */
     private boolean isClosedWithinItsItem(int at, String fence) {
         int margin = BlockMarks.indent(lines.get(at));
@@ -70,7 +63,7 @@ record NestedFences(List<String> lines, BitSet quoted) {
             String line = lines.get(next);
             boolean outside = !line.isBlank() && BlockMarks.indent(line) <= margin;
             if (outside && (BlockMarks.listMark(line) > 0 || lines.get(next - 1).isBlank())) return false;
-            if (line.strip().startsWith(fence)) return line.strip().equals(marksOf(line.strip()));
+            if (line.strip().startsWith(fence)) return line.strip().equals(BlockMarks.marksOf(line.strip()));
         }
         return false;
     }

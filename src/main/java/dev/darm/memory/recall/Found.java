@@ -68,19 +68,8 @@ public sealed interface Found {
             known = Set.copyOf(known);
         }
 
-        /** One of a wide search. */
-        public Context(
-                List<Candidate> candidates,
-                Map<String, Double> weights,
-                Map<String, String> meant,
-                List<Candidate> unwanted,
-                Set<String> known,
-                boolean unread) {
-            this(candidates, weights, meant, unwanted, known, unread, false);
-        }
-
         public Context(List<Candidate> candidates, Map<String, Double> weights, Map<String, String> meant) {
-            this(candidates, weights, meant, List.of(), Set.of(), false);
+            this(candidates, weights, meant, List.of(), Set.of(), false, false);
         }
 
         /** The same with other candidates. */

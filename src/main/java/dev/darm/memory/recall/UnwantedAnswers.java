@@ -96,7 +96,7 @@ final class UnwantedAnswers {
     /** Marks also a search that found nothing as unread: the sentence encoder might have found something. */
     static Found withoutEncoder(Found found) {
         if (!(found instanceof Found.Context none) || !none.candidates().isEmpty()) return found;
-        return new Found.Context(List.of(), none.weights(), none.meant(), none.unwanted(), none.known(), true);
+        return new Found.Context(List.of(), none.weights(), none.meant(), none.unwanted(), none.known(), true, false);
     }
 
     /** Whether caches may learn what answered {@code question}. */

@@ -224,6 +224,7 @@ class TeamDoorTest {
                 Map.of(),
                 List.of(),
                 Set.of(),
+                false,
                 false);
         ActorRef<Recall.Command> memory = KIT.spawn(Behaviors.receiveMessage(command -> {
             switch (command) {
