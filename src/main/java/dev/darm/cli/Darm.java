@@ -6,6 +6,7 @@ import dev.darm.cli.chain.RulesCommand;
 import dev.darm.cli.chain.ValidatorsCommand;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Target;
 import dev.darm.cli.encoder.EncoderCommand;
 import dev.darm.cli.energy.EnergyCommand;
 import dev.darm.cli.energy.SizeCommand;
@@ -155,7 +156,13 @@ public final class Darm {
         // or "@garage" in a note or a question stands for the words of the file of that name
         line.setExpandAtFiles(false);
         line.setExitCodeExceptionMapper(Darm::exitCode);
-        line.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
+        line.setExecutionExceptionHandler((failure, command, parsed) -> {
+            int code = failed(failure, command.getErr());
+            if (code == ExitCode.UNAVAILABLE.code() || code == ExitCode.LATE.code())
+                for (Object options : command.getMixins().values())
+                    if (options instanceof Target target) FullDisks.of(target).forEach(command.getErr()::println);
+            return code;
+        });
         line.setParameterExceptionHandler((failure, arguments) -> {
             CommandLine command = failure.getCommandLine();
             command.getErr().println("darm: " + withoutTypes(String.valueOf(failure.getMessage())));

@@ -1,7 +1,10 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Deployment;
+import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.Target;
 import dev.darm.node.NodeConfig;
+import dev.darm.node.StartFailure;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -28,6 +31,16 @@ final class FullDisks {
                                 deployment.nodes().stream().map(NodeConfig::dataFolder))
                         .toList(),
                 LEAST_BYTES);
+    }
+
+    /** The same for the nodes that a command has asked in vain; none where it was given their addresses, or their files cannot be read. */
+    static List<String> of(Target target) {
+        try {
+            return target.isOfTheFolder(target.addresses().getFirst()) ? of(target.deployment()) : List.of();
+        } catch (Failure | StartFailure unread) {
+            // the command has said what kept it from its work; this would only have been a reason for that
+            return List.of();
+        }
     }
 
     /** The same for the disks of {@code folders}, which need not be there yet, with less than {@code leastBytes} free. */

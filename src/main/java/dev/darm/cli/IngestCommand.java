@@ -108,7 +108,10 @@ final class IngestCommand implements Callable<Integer> {
             tellWhen(api, out);
         }
         out.flush();
-        if (totals.failed() > 0) return ExitCode.UNAVAILABLE.code();
+        if (totals.failed() > 0) {
+            FullDisks.of(target).forEach(err::println);
+            return ExitCode.UNAVAILABLE.code();
+        }
         return totals.namedButSkipped() == 0 ? ExitCode.OK.code() : ExitCode.BAD_INPUT.code();
     }
 

@@ -96,9 +96,8 @@ final class StatusCommand implements Callable<Integer> {
                     out.println("           " + status.get().path("clock").asText());
             }
         }
-        if (!json && answers.size() < addresses.size() && target.isOfTheFolder(addresses.getFirst()))
-            FullDisks.of(target.deployment()).forEach(out::println);
         if (answers.isEmpty()) throw target.silence();
+        if (!json && answers.size() < addresses.size()) FullDisks.of(target).forEach(out::println);
         if (!json) {
             // one that is starting takes all others for absent
             JsonNode best = answers.stream()

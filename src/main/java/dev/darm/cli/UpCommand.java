@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -138,26 +139,40 @@ final class UpCommand implements Callable<Integer> {
         arrivals.await(mostNanos);
     }
 
-    /** A node reads its files when it starts, and never again. */
+    /**
+     * A node reads its files when it starts, and never again.
+     *
+     * @throws Failure where such a node is not where they now say, for it would be waited for in vain
+     */
     private static void tellOfChanges(Deployment deployment, PrintWriter out) {
         for (NodeProcess stray : deployment.strays())
             out.printf(
                     "%s runs, and has no file any more: `./darm down %s --only %1$s` stops it.%n",
                     stray.name(), deployment.folder());
+        out.flush();
         Path common = deployment.folder().resolve("deployment.conf");
+        NodeApi api = new NodeApi(deployment.addresses(), Optional.empty());
         List<NodeProcess> processes = deployment.processes();
+        List<String> elsewhere = new ArrayList<>();
         for (int i = 0; i < processes.size(); i++) {
             NodeConfig node = deployment.nodes().get(i);
             NodeProcess process = processes.get(i);
-            Stream.of(node.file(), common, node.validatorFile())
-                    .filter(file ->
-                            process.startedBefore(file) && process.running().isPresent())
-                    .findFirst()
-                    .ifPresent(file -> out.printf(
-                            "%s has changed since %s started; it goes by that after `./darm down %s --only %2$s` and this command.%n",
-                            file, process.name(), deployment.folder()));
+            Optional<Path> changed = Stream.of(node.file(), common, node.validatorFile())
+                    .filter(process::startedBefore)
+                    .findFirst();
+            if (changed.isEmpty() || process.running().isEmpty()) continue;
+            out.printf(
+                    "%s has changed since %s started; it goes by that after `./darm down %s --only %2$s` and this command.%n",
+                    changed.get(), process.name(), deployment.folder());
+            out.flush();
+            String address = deployment.addresses().get(i);
+            if (api.look(address, "/alive").status() == 0) elsewhere.add(process.name() + " at " + address);
         }
-        out.flush();
+        if (!elsewhere.isEmpty())
+            throw new Failure(
+                    ExitCode.UNAVAILABLE,
+                    "no answer from %s, where the files now have it: a node keeps its address until it is stopped; if it is only starting, try again"
+                            .formatted(String.join(", ", elsewhere)));
     }
 
     /** Else the nodes of another deployment would be taken for these. */

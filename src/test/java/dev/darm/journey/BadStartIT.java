@@ -96,6 +96,23 @@ class BadStartIT {
     }
 
     @Test
+    void aNodeThatRunsIsNotWaitedForAtThePortThatItsFileHasBeenGivenSince() throws Exception {
+        try (LocalCluster moved = LocalCluster.write(temp.resolve("moved"), 1, "")) {
+            LocalCluster.ok(moved.up());
+            Path file = moved.folder.resolve("deployment.conf");
+            int port = FreePorts.take(1).getFirst();
+            Files.writeString(
+                    file,
+                    Files.readString(file).replace("http-port = " + moved.httpPorts.getFirst(), "http-port = " + port));
+
+            LocalCluster.Ran up = moved.up();
+
+            assertRefused(up, 69, "no answer from node-1 at http://127.0.0.1:" + port);
+            assertThat(up.out()).contains("--only node-1");
+        }
+    }
+
+    @Test
     void aMissingKeyIsNamedWithTheCommandThatMakesIt() throws Exception {
         Path key = cluster.folder.resolveSibling("data").resolve("keys/node-1.validator");
         Path hidden = Files.move(key, key.resolveSibling("hidden"));

@@ -51,7 +51,9 @@ class FullDiskIT {
         LocalCluster.Ran refused = cluster.tell("ingest", more.toString());
 
         assertThat(refused.exit()).as(refused::toString).isEqualTo(69);
-        assertThat(refused.err()).containsAnyOf("its log says why", "not stored", "nothing listens there");
+        assertThat(refused.err())
+                .containsAnyOf("its log says why", "not stored", "nothing listens there")
+                .containsOnlyOnce("is full (0 kB free)");
         await().atMost(Duration.ofSeconds(150))
                 .until(() -> cluster.process(0).filter(ProcessHandle::isAlive).isEmpty());
         assertThat(cluster.log(0)
