@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ToolTextTest {
 
@@ -30,5 +32,21 @@ class ToolTextTest {
                 """));
 
         assertThat(told.lines()).last().isEqualTo("  outdated by: \u201CThe pool opens at 8.\u201D");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"trouble": "it did not answer in time"} | true
+            {"sentences": 1, "away": []}             | false
+            null                                     | false
+            """)
+    void whoForgetsIsToldWhereTheSwarmMayNotHave(String swarm, boolean told) throws JsonProcessingException {
+        ObjectMapper json = new ObjectMapper();
+
+        String text = ToolText.forgotten(
+                json.readTree("{\"text\": \"The hut has a dog.\"}"),
+                json.readTree("{\"height\": 7, \"swarm\": " + swarm + "}"));
+
+        assertThat(text.contains(ToolText.LEFT_IN_SWARM)).as(text).isEqualTo(told);
     }
 }
