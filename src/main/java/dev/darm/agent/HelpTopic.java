@@ -7,6 +7,7 @@ import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Trouble;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -63,6 +64,13 @@ record HelpTopic(String uri, List<String> headings, boolean diagnoses) {
     /** Whether who asks {@code question} wants all that it says. */
     boolean isWantedBy(Question question) {
         return Trouble.mayBeToldBy(question) ? helps() : hasAQuestion() && !Trouble.asksForAFact(question);
+    }
+
+    /** Its own heading: the last that asks, or else the last. Those above it head other topics too, as the first does. */
+    Optional<String> title() {
+        List<String> inner = headings.stream().skip(1).toList().reversed();
+        return inner.stream().filter(one -> one.endsWith("?")).findFirst().or(() -> inner.stream()
+                .findFirst());
     }
 
     boolean hasAQuestion() {

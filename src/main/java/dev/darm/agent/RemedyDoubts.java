@@ -85,7 +85,7 @@ final class RemedyDoubts {
         if (OF_ANY_REPORT.containsAll(lacking)) return false;
         boolean quotes = Trouble.isIn(question.text())
                 && topic.stream().anyMatch(one -> RemedySigns.quoted(question, placed(one)) > Remedies.QUOTE);
-        return !quotes && place.headings().stream().skip(1).noneMatch(this::isAllAsked);
+        return !quotes && place.title().filter(this::isAllAsked).isEmpty();
     }
 
     private boolean isAllAsked(String heading) {

@@ -3,10 +3,16 @@ package dev.darm.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.cli.encoder.Sentences;
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Tier;
 import dev.darm.memory.recall.Trouble;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,6 +153,24 @@ class RemediesTest {
     void theCureOfAnotherTroubleIsNoAnswer(String question) throws IOException {
         assertThat(reading.ask(question).abstained()).isTrue();
         assertThat(byWords.ask(question).abstained()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pump leaks at my neighbour's        | false
+            water problems with my dishwasher   | true
+            """)
+    void theHeadingOfManyTroublesDoesNotVouchForOneOfThem(String asked, boolean doubted) {
+        Candidate cure = Corpus.candidate(
+                Tier.LTM,
+                Headings.join(List.of("Cabin", "Water problems", "Pump leaks")),
+                "Tighten the lower nut.",
+                new SourceRef("cabin.md", 9, Hash.ZERO));
+
+        RemedyDoubts doubts =
+                new RemedyDoubts(Question.of(asked), new RemedySigns.Option(cure, List.of(cure), Map.of(), Map.of()));
+
+        assertThat(doubts.isInOtherWords()).isEqualTo(doubted);
     }
 
     @Test
