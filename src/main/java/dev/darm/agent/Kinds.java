@@ -81,6 +81,12 @@ final class Kinds {
     private static final Pattern TIME_ASKED = anyOf("""
             when|(?:what|which) (?:date|day|month|time|season)|how long ago
             |wann|welche[mnsr]? (?:datum|tag|monat|uhrzeit)|um wie viel uhr|quand|quel(?:le)? (?:date|jour|mois|heure)|cu\u00E1ndo|qu\u00E9 (?:fecha|d\u00EDa|mes|hora)""");
+
+    /** "Which port is used when none is given?" asks for no time; "Who left, and when?" and "What about when it opens?" do. */
+    private static final Pattern WHEN_SO = Pattern.compile("^(\\W*+(?:what|which|how|why|where|who)\\b[^.?!]{0,200}?)"
+            + "(?<!,|\\b(?:and|or|about|since|until|from|by|know|knows|say|says|me|us|date|time|day|year|moment))"
+            + " when (?!(?:is|are|was|were|do|does|did|will) )(?=\\S+ \\S)");
+
     private static final Pattern NUMBER_ASKED = anyOf("""
             how (?:many|much|long|often|far|large|big|old|fast|high|deep|small|tall|wide|heavy|hot|cold)
             |(?:what|which)(?: \\w+)? (?:number|percentage|percent|proportion|fraction|amount|size|length|height|width|depth|temperature|population|port|version|rate|cost|price|score|age|distance|speed|limit|capacity)
@@ -137,7 +143,7 @@ final class Kinds {
     private static Optional<Kind> kind(String text) {
         if (YEAR_ASKED.matcher(text).find()) return Optional.of(Kind.YEAR);
         if (AGE_ASKED.matcher(text).find()) return Optional.of(Kind.AGE);
-        if (TIME_ASKED.matcher(text).find()) return Optional.of(Kind.TIME);
+        if (TIME_ASKED.matcher(WHEN_SO.matcher(text).replaceFirst("$1 ")).find()) return Optional.of(Kind.TIME);
         if (NUMBER_ASKED.matcher(text).find()) return Optional.of(Kind.NUMBER);
         if (PLACE_ASKED.matcher(text).find()) return Optional.of(Kind.PLACE);
         return NAME_ASKED.matcher(text).find() ? Optional.of(Kind.NAME) : Optional.empty();

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A word of a question that is letters and a number, as "F13", "ext4" and "fail2ban" are.
+ * A word of a question that is letters and a number, as "F13", "ext4", "rtl_433" and "fail2ban" are.
  *
  * @param terms those of it with a digit
  * @param itself finds it also as a part of a longer name, which has no such term: "fail2ban-client"
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record NumberedName(List<String> terms, Pattern itself, Pattern sibling) {
 
-    private static final Pattern WORD = Pattern.compile("((\\p{L}+)(\\d+)\\p{L}*)\\p{Punct}*");
+    private static final Pattern WORD = Pattern.compile("((\\p{L}+)_?(\\d+)\\p{L}*)\\p{Punct}*");
 
     /** Empty for any other word. */
     static Optional<NumberedName> of(String word) {
@@ -26,8 +26,8 @@ record NumberedName(List<String> terms, Pattern itself, Pattern sibling) {
         if (!name.matches()) return Optional.empty();
         return Optional.of(new NumberedName(
                 Question.numbers(word),
-                Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(1) + "(?![\\p{L}\\d]|\\.\\d)"),
-                Pattern.compile("(?i)\\b" + name.group(2) + "[ -]?(?!" + name.group(3) + "(?!\\d))\\d")));
+                Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(1) + "(?![\\p{L}\\d]|[._]\\d)"),
+                Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(2) + "[ _-]?(?!" + name.group(3) + "(?!\\d))\\d")));
     }
 
     /** Whether {@code candidate} or the name of its file has it; {@code there} knows its terms. */

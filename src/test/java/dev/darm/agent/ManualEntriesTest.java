@@ -3,7 +3,14 @@ package dev.darm.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.cli.encoder.Sentences;
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.ManualEntry;
+import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Tier;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,6 +81,9 @@ class ManualEntriesTest {
                    Damper=
                           Takes a boolean. If true, the flame is lowered at night.
 
+            CONFIGURATION
+                   PeakGuard \u2014 cuts the oil above the last mark. With PeakGuard, wick does log each cut.
+
             EXIT STATUS
                    The exit code of wick tells what went wrong.
 
@@ -133,6 +143,50 @@ class ManualEntriesTest {
             With this option bellows does use a second valve.
             """;
 
+    /** A guide, which has no entries in the layout of a manual. */
+    private static final String KILN = """
+            # kiln
+
+            Fires clay by a plan.
+
+            ## Options
+
+            ### holdTime
+
+            Type: `number`
+
+            Minutes at the top of the curve.
+
+            A long holdTime does make kiln use more power.
+
+            ### vent
+
+            Opens the lid once the plan has ended.
+
+            With vent, kiln does cool faster.
+
+            ## Flags
+
+            - `-q` -- Leave the bell silent.
+            - `-w` -- Warm the shelves first.
+
+            ## Recipes
+
+            When the probe is broken, pass the `-t | --timed` option to go by the clock.
+
+            Glazes run less if you set the `slow_ramp` option before the first firing.
+
+            With `--dry-plan`, kiln only prints the plan.
+
+            The `--dry-plan` flag cannot be combined with a probe.
+
+            Use `tar -x -C /opt` to unpack the release.
+
+            The return value is 4 if the shelf is empty.
+
+            Exit status is 0 if the plan ran through, 3 if the lid was opened, and 5 for a broken coil.
+            """;
+
     private AgentWithNotes byWords;
     private AgentWithNotes reading;
 
@@ -143,6 +197,7 @@ class ManualEntriesTest {
         for (AgentWithNotes agent : new AgentWithNotes[] {byWords, reading}) {
             agent.learn("wick.txt", WICK);
             agent.learn("bellows.md", BELLOWS);
+            agent.learn("kiln.md", KILN);
         }
     }
 
@@ -178,6 +233,13 @@ class ManualEntriesTest {
             What does bellows -a do?               | blow so much air with each stroke
             What does --dry-run do?                | leave the fire alone
             What does bellows -p do?               | Keeps the pressure up
+            What does holdTime do in kiln?         | Minutes at the top
+            What does the vent option of kiln do?  | Opens the lid
+            What does kiln -q do?                  | Leave the bell silent
+            What does the -t option of kiln do?    | go by the clock
+            What is slow_ramp for?                 | Glazes run less
+            What does PeakGuard do?                | cuts the oil
+            What does exit code 3 of kiln mean?    | if the lid was opened
             """)
     void theEntryAnswers(String question, String answer) throws IOException {
         assertThat(byWords.ask(question).text()).contains(answer);
@@ -197,6 +259,22 @@ class ManualEntriesTest {
         assertThat(reading.ask(question).text()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            What does --dry-plan do?            | cannot be combined
+            What does kiln -C do?               | unpack the release
+            What does exit code 4 of kiln mean? | the shelf is empty
+            """)
+    void aMentionIsNoEntry(String question, String mention) {
+        List<Candidate> found = KILN.lines()
+                .filter(line -> line.endsWith("."))
+                .map(line -> Corpus.candidate(Tier.LTM, "kiln", line, new SourceRef("kiln.md", 1, Hash.ZERO)))
+                .toList();
+
+        assertThat(found).anyMatch(one -> one.claim().text().contains(mention));
+        assertThat(ManualEntry.beginning(Question.of(question), found)).isEmpty();
+    }
+
     @Test
     void notesAreNotHeldToTheWaysOfManuals() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
@@ -205,7 +283,11 @@ class ManualEntriesTest {
             agent.learn(
                     "Shed.md",
                     "We use wick for the lanterns of the boats.\n\nThe pipes of the shed freeze at \u22125 degrees.\n");
+            agent.learn(
+                    "Accounts.md",
+                    "# Accounts\n\n## GitHub\n\nWe moved there in 2021.\n\nThe GitHub key is kept in the safe.\n");
 
+            assertThat(agent.ask("What is the GitHub key?").text()).doesNotContain("2021");
             assertThat(agent.ask("What does Marta do?").text()).contains("nurse");
             assertThat(agent.ask("What do we use wick for?").text()).doesNotContain("lantern upkeep");
             assertThat(agent.ask("Do the pipes of the shed freeze at -5 degrees?")

@@ -72,6 +72,9 @@ class RulesOfWordsTest {
                     Does the lamp2 burn paraffin?         | The lamp3 burns paraffin.               | 0.95 | false
                     Does the lamp2 burn paraffin?         | Lamp 21 burns paraffin.                 | 0.95 | false
                     Does lamp 2 burn paraffin?            | The old lamp burns paraffin.            | 0.95 | false
+                    Does lamp_2 burn paraffin?            | All models burn paraffin.               | 0.95 | true
+                    Does lamp_2 burn paraffin?            | The old_lamp_3 burns paraffin.          | 0.95 | false
+                    Does lamp_2 burn paraffin?            | The lamp_2_1 burns paraffin.            | 0.6  | false
                     Which variable sets the wick colours? | The variable WICK_COLOURS sets colours. | 0.6  | true
                     Which variable sets the wick colours? | A variable sets the wick colours.       | 0.95 | false
                     Which lamp has Ivo bought?            | Ivo: I bought the lamp Vesta. Can anybody help? | 0.95 | true
@@ -106,6 +109,21 @@ class RulesOfWordsTest {
 
         assertThat(Fit.of(question).mayAnswer(candidate) && !clues.lacksNumber(0))
                 .isEqualTo(may);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    Which port is used when none is given?   | false
+                    What happens when the oil runs out?      | false
+                    When is the oil filled up?               | true
+                    Who filled it up, and when?              | true
+                    Who signed the lease, when was that?     | true
+                    What is the date when the lease ends?    | true
+                    What time is it opened when it rains so? | true
+                    Do you know when the shop opens?         | true
+                    """)
+    void whenAsksForNoTimeWhereItOnlyBeginsACondition(String asked, boolean time) {
+        assertThat(Kinds.askedFor(Question.of(asked)).asksWhen()).isEqualTo(time);
     }
 
     @Test

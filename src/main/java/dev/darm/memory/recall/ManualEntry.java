@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The entry in which a manual explains a name: an option, a setting, a function, a command, an exit code, or the program itself ({@link Lead}). "What does flock -n
@@ -40,8 +41,8 @@ public final class ManualEntry {
     private static final List<String> ENDING = Terms.of("exit return error code status diagnostics");
 
     /** The options that a claim begins with, up to the colon or the dash before what they do. */
-    private static final Pattern OPENING =
-            Pattern.compile("(?:(?:Option|Flag|Argument)s?: )?`?([-%]\\S.{0,120}?)(?:[:;] | [\u2013\u2014] )");
+    private static final Pattern OPENING = Pattern.compile(
+            "(?:(?:Option|Flag|Argument)s?: )?`?([-%]\\S.{0,120}?)(?:[:;] | [\u2013\u2014] |(?<=`) --? )");
 
     /** Another option that may go with it: {@code -j file [-o offset]}. */
     private static final Pattern GOES_WITH = Pattern.compile(" \\[-[^]]{0,80}]");
@@ -58,6 +59,33 @@ public final class ManualEntry {
 
     private static final Pattern EXPLAINS = Pattern.compile(": | [-\u2013\u2014] | \\p{Lu}\\p{Ll}");
 
+    /** A name as programs have them, and some brands: {@code autoStart}, {@code log_dir}. */
+    private static final Pattern IDENTIFIER =
+            Pattern.compile("(?=\\w{0,60}(?:\\p{Ll}\\p{Lu}|\\p{Alnum}_\\p{Alnum}))\\w{3,60}");
+
+    private static final Pattern BEFORE_A_DASH = Pattern.compile("(" + IDENTIFIER + ") [-\u2013\u2014] ");
+
+    /** A heading below which a {@link #WORD} that heads a section is a name, though it has no marks of code. */
+    private static final Pattern OF_NAMES =
+            Pattern.compile("(?i)\\b(?:options|attributes|parameters|properties|flags|commands)$");
+
+    private static final Pattern WORD = Pattern.compile("\\p{Ll}[\\w-]{1,60}|" + IDENTIFIER);
+
+    /** The code that a sentence presents, and does not only use. */
+    private static final Pattern PRESENTED = Pattern.compile(
+            "(?<=^Use `|: Use `)[^`]++|(?<=\\b[Tt]he `)[^`]++(?=`(?: \\w+){0,2} (?:option|flag|switch|setting|method|variable)\\b)"
+                    + "|(?<=^The )--?\\w[\\w-]*+(?= (?:option|flag|switch)\\b)");
+
+    private static final Pattern ON_EXIT_CODES = Pattern.compile("(?i)\\bexit (?:status|codes?|values?)\\b");
+
+    /** In the page of a program; in that of a function it tells of no exit codes. */
+    private static final Pattern RETURN_VALUES =
+            Pattern.compile("\\S{1,60}\\([168]\\w{0,6}\\) .{0,3}RETURN (?:VALUE|CODE)S?");
+
+    /** A number that a sentence explains: "0 if all went well, 2 for a bad file". */
+    private static final Pattern EXPLAINED_NUMBER = Pattern.compile(
+            "(?:^|[:;,] |\\b(?:is|and|or) )`?(\\d{1,3})`?(?=: | (?:if|for|when|on|means|indicates|\\p{Lu}\\p{Ll}+) )");
+
     /** The first sentence on a setting may only say what its value looks like. */
     private static final Pattern ONLY_THE_FORM = Pattern.compile("(?:^|: )(?:Takes (?:an?|one) |(?:Type|Default): )");
 
@@ -73,8 +101,10 @@ public final class ManualEntry {
     static List<String> terms(String claim, String heading) {
         List<String> options = opens(claim);
         if (!options.isEmpty()) return options;
-        boolean begins =
-                isNameLine(heading) || claim.startsWith("`") || claim.contains(Headings.innermost(heading) + ": ");
+        boolean begins = isNameLine(heading)
+                || claim.startsWith("`")
+                || claim.contains(Headings.innermost(heading) + ": ")
+                || BEFORE_A_DASH.matcher(claim).lookingAt();
         return begins
                 ? names(claim, heading).stream()
                         .flatMap(name -> Terms.of(name).stream())
@@ -102,12 +132,13 @@ public final class ManualEntry {
                 ? Lead.among(question, candidates)
                 : ofOption(question, options.getFirst(), candidates);
         if (its.isEmpty() && options.isEmpty()) its = ofName(question, candidates);
+        if (its.isEmpty() && options.isEmpty()) its = inProse(question, candidates);
         if (its.stream().map(one -> source(one).uri()).distinct().count() != 1) return List.of();
         int first = its.stream().mapToInt(one -> source(one).line()).min().orElseThrow();
         return its.stream().filter(one -> source(one).line() == first).toList();
     }
 
-    /** Where the option is a heading and no sentence begins with it, all below it. */
+    /** Where no sentence begins with the option, all below it as a heading, or else the one that presents it. */
     private static List<Candidate> ofOption(Question question, String option, List<Candidate> candidates) {
         Set<String> rest = besides(question, option);
         NAMING.forEach(rest::remove);
@@ -117,12 +148,62 @@ public final class ManualEntry {
         List<Candidate> opening = there.stream()
                 .filter(one -> opens(one.claim().text()).contains(option))
                 .toList();
-        return opening.isEmpty()
-                ? there.stream()
-                        .filter(one -> options(Headings.innermost(one.heading()).replace("`", ""))
-                                .contains(option))
-                        .toList()
-                : opening;
+        if (!opening.isEmpty()) return opening;
+        List<Candidate> below = there.stream()
+                .filter(one -> options(Headings.innermost(one.heading()).replace("`", ""))
+                        .contains(option))
+                .toList();
+        return below.isEmpty()
+                ? presenting(option, there.stream().filter(one -> Options.in(
+                                one.claim().text())
+                        .contains(option)))
+                : below;
+    }
+
+    /** The one claim that explains an exit code among others, or presents a name that has no entry, as guides do. */
+    private static List<Candidate> inProse(Question question, List<Candidate> candidates) {
+        for (String word : BETWEEN_WORDS.splitAsStream(question.text()).toList()) {
+            boolean code = isNumber(word) && question.terms().containsAll(EXIT);
+            if (!code && !IDENTIFIER.matcher(word).matches()) continue;
+            Stream<Candidate> mentions = candidates.stream()
+                    .filter(one -> one.claim().text().contains(word) && isPlacedFor(question, word, one));
+            List<Candidate> its =
+                    code ? only(mentions.filter(one -> explainsExitCode(one, word))) : presenting(word, mentions);
+            if (!its.isEmpty()) return its;
+        }
+        return List.of();
+    }
+
+    /** The only one of the {@code mentions} of a name, where it presents that: of several no rule tells which explains it. */
+    private static List<Candidate> presenting(String name, Stream<Candidate> mentions) {
+        return only(mentions).stream()
+                .filter(one -> PRESENTED
+                        .matcher(one.claim().text())
+                        .results()
+                        .anyMatch(code -> code.group().equals(name)
+                                || options(code.group()).contains(name)))
+                .toList();
+    }
+
+    private static List<Candidate> only(Stream<Candidate> claims) {
+        List<Candidate> all = claims.toList();
+        return all.size() == 1 ? all : List.of();
+    }
+
+    /** By itself below a heading on exit codes, or beside others in a sentence on them. */
+    private static boolean explainsExitCode(Candidate candidate, String code) {
+        String text = candidate.claim().text();
+        List<String> explained = EXPLAINED_NUMBER
+                .matcher(text)
+                .results()
+                .map(number -> number.group(1))
+                .toList();
+        return explained.contains(code)
+                && (ON_EXIT_CODES
+                                .matcher(Headings.innermost(candidate.heading()))
+                                .matches()
+                        || RETURN_VALUES.matcher(candidate.heading()).matches()
+                        || explained.size() > 1 && ON_EXIT_CODES.matcher(text).find());
     }
 
     private static List<Candidate> ofName(Question question, List<Candidate> candidates) {
@@ -139,11 +220,21 @@ public final class ManualEntry {
     private static boolean asksNoMore(Question question, String name, Candidate entry) {
         Set<String> rest = besides(question, name);
         if (isNameLine(entry.heading())) return rest.isEmpty();
-        boolean number = name.chars().allMatch(Character::isDigit);
         // a level of a setting has a number too
-        if (number && rest.containsAll(EXIT) && Collections.disjoint(Terms.of(entry.heading()), ENDING)) return false;
-        (number ? NUMBERING : NAMING).forEach(rest::remove);
+        boolean level =
+                isNumber(name) && rest.containsAll(EXIT) && Collections.disjoint(Terms.of(entry.heading()), ENDING);
+        return !level && isPlacedFor(question, name, entry);
+    }
+
+    /** Whether the words of {@code question} beside {@code name} only call it one, or are of the place of {@code entry}. */
+    private static boolean isPlacedFor(Question question, String name, Candidate entry) {
+        Set<String> rest = besides(question, name);
+        (isNumber(name) ? NUMBERING : NAMING).forEach(rest::remove);
         return isPlaced(entry, rest);
+    }
+
+    private static boolean isNumber(String name) {
+        return !name.isEmpty() && name.chars().allMatch(Character::isDigit);
     }
 
     /** Keys differ by their case, and "a" is none. */
@@ -164,12 +255,20 @@ public final class ManualEntry {
         List<String> path = Headings.split(heading);
         if (!path.isEmpty() && code.reset(path.getLast()).matches()) return List.of(code.group(1));
         Matcher page = PAGE.matcher(path.isEmpty() ? "" : path.getFirst());
-        if (!page.matches()) return List.of();
+        if (!page.matches()) return endsWithAName(path) ? List.of(path.getLast()) : List.of();
+        Matcher dash = BEFORE_A_DASH.matcher(claim);
+        if (dash.lookingAt()) return List.of(dash.group(1));
         if (isNameLine(heading)) return List.of(page.group(1).toLowerCase(Locale.ROOT));
         if (path.size() < 3 || Options.is(path.getLast())) return List.of();
         return Arrays.stream(path.getLast().split(", "))
                 .map(term -> TAKES.matcher(term).replaceFirst(""))
                 .toList();
+    }
+
+    private static boolean endsWithAName(List<String> headings) {
+        return headings.size() > 1
+                && WORD.matcher(headings.getLast()).matches()
+                && OF_NAMES.matcher(headings.get(headings.size() - 2)).find();
     }
 
     private static boolean isNameLine(String heading) {
