@@ -2633,7 +2633,7 @@ components:
         unsupported: {type: array, items: {type: string}, description: words of the question that nothing near it has}
         surroundings:
           type: object
-          description: "where the answer, or else the first of the nearest, is one step of several, a command or a part of a list: the lines around it in its first source that was searched, without markup; never for a time of the past"
+          description: "where the answer, or else the first of the nearest, is one step of several, a command or a part of a list: the lines around it in its first source that was searched, without markup; else the short paragraph of an answer that lacks a word of the question, or the kind of thing that it asks for; never for a time of the past"
           required: [text]
           properties:
             text: {type: string}

@@ -7,6 +7,7 @@ import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PageMarks;
 import dev.darm.memory.encoding.Secrets;
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The text around an answer that is one part of several: the steps of a procedure, a command with the sentence that says where to run it, the rest of a list, or of a {@link HelpTopic}.
- * One step alone may be the dangerous one.
+ * One step alone may be the dangerous one. Or else its paragraph: of the answers that are wrong, nearly one in four is the neighbour of the right sentence.
  *
  * @param text as it was read, without markup and without what looks like a password; a line with an ellipsis stands where its section has more
  * @param claims the ids of all that its lines say
@@ -29,6 +30,9 @@ public record SourceExcerpt(String text, List<Hash> claims) {
 
     /** A procedure of no more is shown with all of its section, and so with its warnings. */
     private static final int SHORT_SECTION = 1_200;
+
+    /** A longer one would hide the answer. */
+    private static final int SHORT_PARAGRAPH = 700;
 
     private static final String MORE = "\u2026";
 
@@ -58,6 +62,31 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     /** Whether an answer below {@code heading} in the document {@code uri} is shown with all of its topic. */
     public static boolean isOfATopic(String question, String uri, String heading) {
         return HelpTopic.of(uri, heading).isWantedBy(Question.of(question));
+    }
+
+    /** Whether {@code answer} is worth reading in its {@linkplain #paragraph paragraph}: it lacks a word of {@code question}, or the kind of thing that it asks for. */
+    public static boolean mayNotSayAll(String question, String answer) {
+        Question asked = Question.of(question);
+        return !Terms.searchable(answer).containsAll(asked.terms())
+                || Fit.of(asked).kind(answer) == Kinds.Finding.MISSING;
+    }
+
+    /**
+     * The paragraph of an answer, where that is prose, short, and says more. Not one that speaks of a password: nobody has asked for that.
+     *
+     * @param passages those of the answer's document
+     * @param passage the hash of the one that says it
+     */
+    public static Optional<SourceExcerpt> paragraph(List<Passage> passages, Hash passage) {
+        return passages.stream()
+                .filter(one ->
+                        one.text().length() <= SHORT_PARAGRAPH && one.hash().equals(passage))
+                .findFirst()
+                .filter(own -> !isCode(own)
+                        && !ITEM.matcher(own.text()).find()
+                        && !Secrets.areSpokenOf(own.heading() + "\n" + own.text())
+                        && ClaimExtractor.extract(own).size() > 1)
+                .map(own -> shown(List.of(own), new Span(0, 1, false, false), passages));
     }
 
     private static boolean asksHow(String question) {

@@ -73,6 +73,51 @@ class SourceExcerptTest {
                 .isTrue();
     }
 
+    private static Optional<String> paragraph(String words, String text) {
+        List<Passage> all = DocumentReader.read("a.md", text, Instant.EPOCH).passages();
+        return all.stream()
+                .filter(one -> one.text().contains(words))
+                .findFirst()
+                .flatMap(own -> SourceExcerpt.paragraph(all, own.hash()))
+                .map(SourceExcerpt::text);
+    }
+
+    @Test
+    void aSentenceMayNotSayAllWhereItLacksAWordOfTheQuestionOrWhatIsAskedFor() {
+        assertThat(SourceExcerpt.mayNotSayAll("Where does wick write its logs?", "The logs are made by a library."))
+                .isTrue();
+        assertThat(SourceExcerpt.mayNotSayAll("When does the bar open?", "The bar opens late."))
+                .isTrue();
+        assertThat(SourceExcerpt.mayNotSayAll("When does the bar open?", "The bar opens at 6 pm."))
+                .isFalse();
+    }
+
+    @Test
+    void itsParagraphIsShownWhereThatIsShortProseAndSaysMore() {
+        String logs = "The logs are made by a library. They go to the console.";
+
+        assertThat(paragraph("library", "Wick burns oil.\n\n" + logs + "\n\nWick is free.\n"))
+                .hasValue(logs);
+        assertThat(paragraph("library", "The logs are made by a library.\n\nThey go to the console.\n"))
+                .isEmpty();
+        assertThat(paragraph("library", logs + " It is" + " very".repeat(150) + " wide.\n"))
+                .isEmpty();
+        assertThat(paragraph("library", "- The logs are made by a library.\n- They go to the console.\n"))
+                .isEmpty();
+    }
+
+    @Test
+    void aParagraphIsShownWithoutWhatIsStruckOutAndNotWhereItMayTellASecret() {
+        String router = "The router stands in the hall. ";
+
+        assertThat(paragraph("router", router + "~~It is made by Acme.~~ It was bought in May.")
+                        .orElseThrow())
+                .contains("bought in May")
+                .doesNotContain("Acme");
+        for (String secret : List.of("The password is tulip.", "Its PIN is 4471.", "The door code there is 4471."))
+            assertThat(paragraph("router", router + secret)).as(secret).isEmpty();
+    }
+
     @Test
     void ofALongSectionOnlyWhatBelongsToTheCommandIsShown() {
         String text = "The ledger is " + "very ".repeat(300)

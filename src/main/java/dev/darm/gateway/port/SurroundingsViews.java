@@ -93,20 +93,30 @@ final class SurroundingsViews {
         String heading = answer.abstained()
                 ? answer.nearest().getFirst().heading()
                 : answer.mentions().getFirst().heading();
-        if (!SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)
-                && !SourceExcerpt.isOfATopic(question, source.uri(), heading)) return NONE;
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
+        boolean part = SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)
+                || SourceExcerpt.isOfATopic(question, source.uri(), heading);
+        boolean paragraph = !answer.abstained() && SourceExcerpt.mayNotSayAll(question, said);
+        if (!part && !paragraph) return NONE;
         Optional<Document> read = citations.document(source.uri());
         return (read.isPresent() ? CompletableFuture.completedStage(read) : documents.current(source.uri()))
-                .thenCompose(document -> document.map(found -> around(question, found.passages(), source.passage()))
-                        .orElse(NONE))
+                .thenCompose(document -> {
+                    List<Passage> passages = document.map(Document::passages).orElse(List.of());
+                    Optional<SourceExcerpt> whole =
+                            part ? SourceExcerpt.of(question, passages, source.passage()) : Optional.empty();
+                    if (whole.isPresent()) return around(whole.get(), passages, source.passage());
+                    return paragraph
+                            ? SourceExcerpt.paragraph(passages, source.passage())
+                                    .map(this::unlessInDoubt)
+                                    .orElse(NONE)
+                            : NONE;
+                })
                 .exceptionally(late -> Optional.empty());
     }
 
-    private CompletionStage<Optional<SurroundingsView>> around(String question, List<Passage> document, Hash passage) {
-        Optional<SourceExcerpt> whole = SourceExcerpt.of(question, document, passage);
-        if (whole.isEmpty()) return NONE;
-        return unlessInDoubt(whole.get())
+    private CompletionStage<Optional<SurroundingsView>> around(
+            SourceExcerpt whole, List<Passage> document, Hash passage) {
+        return unlessInDoubt(whole)
                 .thenCompose(shown -> shown.isPresent()
                         ? CompletableFuture.completedStage(shown)
                         : SourceExcerpt.stepsAlone(document, passage)

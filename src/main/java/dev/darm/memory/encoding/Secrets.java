@@ -28,7 +28,15 @@ public final class Secrets {
                     + "|\\$[{(]|\\$[A-Z_]{2,}+[\"']?$|`|[a-z_.]{3,40}+\\(|\\{\\{|<[^>]*+>[\"']?$|!secret |\\(not\\b|[|>{\\[]$"
                     + "|(?i:true|false|yes|no|null|none|read|write|inherit)[\"',]*+$)");
 
+    private static final Pattern OF_A_HOUSEHOLD = Pattern.compile(
+            "\\b(?:PIN|PUK)s?\\b|(?i:\\b(?:passcodes?|combination is|(?:door|gate|safe|alarm|lock|recovery|backup) codes?|kennwort|mots? de passe|contrase\u00F1as?)\\b)");
+
     private Secrets() {}
+
+    /** Whether prose speaks of one, and so may tell it: no form shows which of its words that is. */
+    public static boolean areSpokenOf(String prose) {
+        return isName(prose) || OF_A_HOUSEHOLD.matcher(prose).find();
+    }
 
     /** Whether a value under this name is one. */
     public static boolean isName(String name) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,33 @@ class SurroundingsSimTest {
                 .extracting(answer -> answer.sources().getFirst().line())
                 .containsExactly(8, 6);
         assertThat(asks.answers.get(2).surroundings()).isNull();
+    }
+
+    @Test
+    void anAnswerComesWithItsParagraphUnlessItSaysAllOrSomethingInThatIsContested() {
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "boiler.md", """
+                    # Boiler
+
+                    The chimney is swept in March. Orla pays the sweep in cash.
+
+                    The burner is cleaned in June. Lumen listens on port 8443.
+                    """);
+            FourNodes.feed(fleet, "n1", "talk.md", "Lumen listens on port 9000.");
+            FourNodes.pass(fleet, 30);
+
+            List<AnswerView> answers = Stream.of(
+                            "When is the chimney of the boiler swept?",
+                            "When is the chimney swept?",
+                            "When is the burner of the boiler cleaned?")
+                    .map(question ->
+                            PortCalls.of(fleet, fleet.node("n2"), port -> port.ask(question, MemoryFilter.NONE)))
+                    .toList();
+
+            assertThat(answers).noneMatch(answer -> answer.text().isEmpty());
+            assertThat(String.valueOf(answers.getFirst().surroundings())).contains("in March", "in cash");
+            assertThat(answers.subList(1, 3)).allMatch(answer -> answer.surroundings() == null);
+        });
     }
 
     @Test
