@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -68,35 +69,12 @@ final class Clues {
             "covered-kind",
             "covered-close");
 
-    /** The signs that follow where a reranker read the best candidates. */
-    static final List<String> READ = List.of(
-            "meaning", // cosine of the sentence vectors
-            "meaning-lead", // … beyond the best other candidate's
-            "meaning-crowd", // … beyond the crowd's, the mean of those behind the first three
-            "reading", // how likely it answers by the reranker, as a logit; below some doubt it says nothing more
-            "reading-lead", // … beyond the best other candidate's
-            "reading-crowd"); // … beyond the crowd's
-
-    /** The logit of a candidate that was not read, and the most that one says, in both directions. */
-    private static final double MOST_READING = 6;
-
-    private static final double LEAST_READING = -2;
-
-    /** How near a claim without a sentence vector is taken to lie: one that is not read, one that does not answer, and how much nearer one that does. Chosen so that no more answers are wrong. */
-    private static final double UNREAD_MEANING = 0.25;
-
-    private static final double READ_MEANING = 0.05;
-    private static final double LIKELY_MEANING = 0.2;
-
     private static final double LEAST_WEIGHT = 0.1;
     private static final int SHORT_QUESTION = 2;
     private static final double HALF = 0.5;
 
     /** The share of their terms that two claims have in common when they say the same. */
     private static final double ALIKE = 0.75;
-
-    /** The cosine of sentences that have nothing to do with each other. */
-    private static final double NO_CROWD = 0.1;
 
     /** The most that BM25F gives for a term, as a multiple of its weight. */
     private static final double MOST_WORDS = 3;
@@ -135,14 +113,6 @@ final class Clues {
     private final Set<String> names;
     private final double whole;
     private final double bestWords;
-    private final double crowd;
-    private final double readCrowd;
-
-    /** The places of the candidates, the nearest sentence vector first. */
-    private final List<Integer> byMeaning;
-
-    /** The places of the candidates, what the reranker finds likeliest first. */
-    private final List<Integer> byReading;
 
     /** The places of the candidates, the highest BM25F score first. */
     private final List<Integer> byWords = new ArrayList<>();
@@ -198,13 +168,6 @@ final class Clues {
             best = Math.max(best, candidate.lexical());
         }
         this.bestWords = best;
-        this.crowd = crowd(candidates.stream().map(Clues::meaning), NO_CROWD);
-        this.readCrowd = crowd(
-                candidates.stream().filter(one -> one.likely().isPresent()).map(Clues::reading), -MOST_READING);
-        this.byMeaning = new ArrayList<>(byWords);
-        byMeaning.sort(Comparator.comparingDouble((Integer place) -> -meaning(candidates.get(place))));
-        this.byReading = new ArrayList<>(byWords);
-        byReading.sort(Comparator.comparingDouble((Integer place) -> -reading(candidates.get(place))));
         byWords.sort(Comparator.comparingDouble(
                 (Integer place) -> -candidates.get(place).lexical()));
         this.names = question.names();
@@ -235,8 +198,11 @@ final class Clues {
     double defined(int place) {
         if (lacksOption(place) || hasAnotherSign(place) || hasAnotherNumber(place) || isOfAnotherDocument(place))
             return -1;
-        if (entry.isEmpty()) return fit.defined(candidates.get(place));
-        return isEntry(place) ? 1 : -2;
+        if (!entry.isEmpty()) return isEntry(place) ? 1 : -2;
+        double defined = fit.defined(candidates.get(place));
+        // beside a reranker the line that does what is asked is a sign like the others: as a rule it made wrong answers
+        // sure
+        return fit.asksForAWay() && evidence() == Ranker.Evidence.READING ? Math.min(0, defined) : defined;
     }
 
     /**
@@ -286,10 +252,9 @@ final class Clues {
 
     /** Whether the question names F13, and the claim F16 instead: the other rows of its table are no excuse. */
     private boolean hasAnotherNumber(int place) {
-        Said own = said.get(place);
         Candidate candidate = candidates.get(place);
         return numbered.values().stream()
-                .anyMatch(name -> !name.isIn(candidate, term -> own.claim.contains(term) || own.place.contains(term))
+                .anyMatch(name -> !name.isIn(candidate, term -> has(place, term))
                         && name.hasSiblingIn(candidate.claim().text().replace('_', ' ')));
     }
 
@@ -312,22 +277,21 @@ final class Clues {
     }
 
     List<double[]> signs() {
-        List<double[]> all = new ArrayList<>();
-        boolean read = wereRead(candidates);
-        Optional<ForeignClues> foreign = language == Language.ENGLISH
-                ? Optional.empty()
-                : Optional.of(new ForeignClues(
-                        question, List.copyOf(kinships.values()), candidates, term -> weight(term) / whole));
-        for (int i = 0; i < candidates.size(); i++) {
-            double[] signs = of(i);
-            if (foreign.isPresent())
-                all.add(DoubleStream.concat(
-                                Arrays.stream(signs),
-                                Arrays.stream(foreign.get().of(candidates.get(i))))
-                        .toArray());
-            else all.add(read ? withReading(signs, i) : signs);
-        }
-        return all;
+        IntFunction<double[]> further =
+                switch (evidence()) {
+                    case WORDS -> place -> new double[0];
+                    case READING ->
+                        new ReadingClues(this, question, candidates, new NamedDocuments(kinships, candidates))::of;
+                    case FOREIGN -> {
+                        ForeignClues foreign =
+                                new ForeignClues(question, List.copyOf(kinships.values()), candidates, this::shareOf);
+                        yield place -> foreign.of(candidates.get(place));
+                    }
+                };
+        return IntStream.range(0, candidates.size())
+                .mapToObj(place -> DoubleStream.concat(Arrays.stream(of(place)), Arrays.stream(further.apply(place)))
+                        .toArray())
+                .toList();
     }
 
     /** That which {@link #signs} has. */
@@ -341,48 +305,20 @@ final class Clues {
         return candidates.stream().anyMatch(one -> one.likely().isPresent());
     }
 
-    private double[] withReading(double[] signs, int place) {
-        double meaning = meaning(candidates.get(place));
-        double reading = reading(candidates.get(place));
-        double[] all = Arrays.copyOf(signs, signs.length + READ.size());
-        int at = signs.length;
-        all[at++] = Math.max(0, meaning);
-        all[at++] = meaning - bestOther(byMeaning, place, one -> Math.max(0, meaning(one)), 0);
-        all[at++] = meaning - crowd;
-        all[at++] = Math.max(LEAST_READING, reading);
-        all[at++] = reading - bestOther(byReading, place, Clues::reading, -MOST_READING);
-        all[at] = reading - readCrowd;
-        return all;
-    }
-
     /** The number of the first of {@code places} that says something else than {@code place}. */
-    private double bestOther(List<Integer> places, int place, ToDoubleFunction<Candidate> number, double none) {
+    double bestOther(List<Integer> places, int place, ToDoubleFunction<Candidate> number, double none) {
         for (int one : places) if (one != place && !alike(one, place)) return number.applyAsDouble(candidates.get(one));
         return none;
     }
 
-    /** The cosine of the sentence vectors. A claim that was just learned has none yet, and lies the nearer the likelier the reranker finds it. */
-    static double meaning(Candidate candidate) {
-        if (candidate.meaning() != 0) return candidate.meaning();
-        return candidate.likely().isEmpty()
-                ? UNREAD_MEANING
-                : READ_MEANING + LIKELY_MEANING * candidate.likely().getAsDouble();
+    /** Whether the claim at {@code place}, its headings or the name of its document have {@code term}. */
+    boolean has(int place, String term) {
+        return said.get(place).claim.contains(term) || said.get(place).place.contains(term);
     }
 
-    private static double reading(Candidate candidate) {
-        if (candidate.likely().isEmpty()) return -MOST_READING;
-        double likely = candidate.likely().getAsDouble();
-        return Math.clamp(StrictMath.log(likely / (1 - likely)), -MOST_READING, MOST_READING);
-    }
-
-    /** The mean of the numbers behind the first three. */
-    private static double crowd(Stream<Double> numbers, double none) {
-        return numbers.sorted(Comparator.reverseOrder())
-                .skip(3)
-                .limit(10)
-                .mapToDouble(Double::doubleValue)
-                .average()
-                .orElse(none);
+    /** The weight of a term of the question, as a share of all of them. */
+    double shareOf(String term) {
+        return weight(term) / whole;
     }
 
     private double[] of(int place) {
@@ -553,9 +489,8 @@ final class Clues {
 
     /** Tells whether a term stands in a claim, in its place or in its passage. */
     private Predicate<String> around(int place) {
-        Said own = said.get(place);
         Set<String> passage = passage(candidates.get(place)).terms;
-        return term -> own.claim.contains(term) || own.place.contains(term) || passage.contains(term);
+        return term -> has(place, term) || passage.contains(term);
     }
 
     /** Whether neither the claim nor its place or passage has a word of a short question, or half the words of a longer one. */

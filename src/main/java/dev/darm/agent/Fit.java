@@ -265,6 +265,14 @@ final class Fit {
                 && CAUSE_OR_CURE.matcher(lower(question.text())).find();
     }
 
+    boolean asksForAWay() {
+        return kinds.asksForAWay();
+    }
+
+    boolean asksYesOrNo() {
+        return yesOrNo;
+    }
+
     static boolean asksYesOrNo(String question) {
         return YES_OR_NO.matcher(lower(question)).matches();
     }

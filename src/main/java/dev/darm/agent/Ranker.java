@@ -109,7 +109,7 @@ final class Ranker {
     enum Evidence {
         WORDS("answers.json", Clues.NAMES),
         /** Words, and what the sentence encoder and a reranker say of the best candidates. */
-        READING("answers-by-reading.json", names(Clues.NAMES, Clues.READ)),
+        READING("answers-by-reading.json", names(Clues.NAMES, ReadingClues.NAMES)),
         /** The words of a question in German, French or Spanish. */
         FOREIGN("answers-in-other-languages.json", names(Clues.NAMES, ForeignClues.NAMES));
 
@@ -147,9 +147,8 @@ final class Ranker {
         Clues together = Clues.of(question, candidates, weights);
         List<double[]> clues = together.signs();
         Evidence evidence = together.evidence();
-        double[] paths = FilePaths.gains(question.text(), candidates);
         double[] defines = IntStream.range(0, candidates.size())
-                .mapToDouble(place -> DEFINES * (together.defined(place) + paths[place]))
+                .mapToDouble(place -> DEFINES * together.defined(place))
                 .toArray();
         together.restating().ifPresent(place -> defines[place] += RESTATES);
         double[] scores = scores(evidence, candidates, clues, defines);

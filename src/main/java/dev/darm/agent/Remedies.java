@@ -59,7 +59,7 @@ final class Remedies {
                 .toList();
         List<Candidate> claims = options.stream().map(one -> one.option.claim()).toList();
         List<Ranker.Ranked> ranked = new ArrayList<>();
-        options.forEach(one -> ranked.add(new Ranker.Ranked(one.option.claim(), RemedySigns.logit(one.answers))));
+        options.forEach(one -> ranked.add(new Ranker.Ranked(one.option.claim(), ReadingClues.logit(one.answers))));
         usual.ranked().stream().filter(one -> !claims.contains(one.candidate())).forEach(ranked::add);
         Weighed best = options.getFirst();
         RemedyDoubts doubts = new RemedyDoubts(question, best.option);

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import static dev.darm.agent.Clues.yes;
+import static dev.darm.agent.ReadingClues.logit;
 
 import dev.darm.agent.RemedyWording.Role;
 import dev.darm.memory.encoding.Subject;
@@ -49,7 +50,7 @@ final class RemedySigns {
         }
 
         double reading() {
-            return logit(claim.likely().orElse(0));
+            return ReadingClues.reading(claim);
         }
 
         boolean isBeside(Part other) {
@@ -134,7 +135,7 @@ final class RemedySigns {
         topic.forEach(one -> terms.addAll(one.claim.terms()));
         double mostLexical = most(parts, one -> one.claim.lexical(), 1e-9);
         ToDoubleFunction<Part> words = one -> one.claim.lexical() / mostLexical;
-        ToDoubleFunction<Part> meaning = one -> Clues.meaning(one.claim);
+        ToDoubleFunction<Part> meaning = one -> ReadingClues.meaning(one.claim);
         String heading = String.join(" ", best.topic.headings());
         Map<String, Double> signs = new LinkedHashMap<>();
         signs.put("trouble", yes(trouble));
@@ -243,9 +244,5 @@ final class RemedySigns {
 
     private static double most(List<Part> parts, ToDoubleFunction<Part> sign, double least) {
         return parts.stream().mapToDouble(sign).reduce(least, Math::max);
-    }
-
-    static double logit(double probability) {
-        return Math.clamp(StrictMath.log(probability / (1 - probability)), -MOST_LOGIT, MOST_LOGIT);
     }
 }

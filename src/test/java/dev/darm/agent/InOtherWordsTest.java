@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -46,6 +47,17 @@ class InOtherWordsTest {
 
         assertThat(wrong).hasSizeLessThanOrEqualTo(2);
         assertThat(unfounded).isEmpty();
+    }
+
+    @Test
+    void theFirstNoteOfAMemoryAnswersWhatItSaysAndNoMore() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(sentences()))) {
+            agent.learn("bike.md", "The spare key of the bicycle hangs behind the cellar door.");
+
+            assertThat(agent.ask("Where do I find the extra key for my bike?").text())
+                    .contains("cellar door");
+            assertThat(agent.ask("How much did the bicycle cost?").abstained()).isTrue();
+        }
     }
 
     @Test

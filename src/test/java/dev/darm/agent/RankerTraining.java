@@ -6,6 +6,7 @@ import dev.darm.cli.encoder.Sentences;
 import dev.darm.memory.encoding.Encoder;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +35,11 @@ final class RankerTraining {
             List.of("minutes-dev", "readmes-dev", "records-dev", "rules-dev", "tables-dev", "talk-dev", "wikis-dev");
     private static final List<String> GUIDES =
             List.of("guides-1", "guides-2", "guides-3", "guides-4", "guides-5", "guides-6", "guides-27");
+
+    /** All sentences count as right there that a reader would take for the answer, so these teach that a second likely one is no reason for doubt. */
+    private static final List<String> PLAIN =
+            IntStream.rangeClosed(1, 23).mapToObj(number -> "plain-" + number).toList();
+
     private static final List<String> FOREIGN =
             List.of("german-1", "german-2", "german-3", "french-1", "french-2", "spanish-1", "spanish-2");
     private static final Path IN_OTHER_WORDS = Path.of("src/test/resources/agent/lessons-in-other-words.json");
@@ -54,9 +61,11 @@ final class RankerTraining {
     /** In the licence of a document: it has none, or one against commercial use or derived works. */
     private static final Pattern CLOSED = Pattern.compile("(?i)(?:none|not) stated|-NC|-ND");
 
-    // How much a question counts beside one of XQuAD, of which there are many.
+    // How much a question counts; one of XQuAD, of which there are many, counts once by words alone.
     private static final int ON_DOCUMENTS = 5;
-    private static final int ON_GUIDES = 8;
+    private static final int ON_ARTICLES = 2;
+    private static final int ON_GUIDES = 4;
+    private static final int IN_PLAIN_WORDS = 8;
     private static final int ON_NOTES = 8;
     private static final int IN_OTHER_LANGUAGES = 8;
     private static final int ON_ONE_CLAIM = 4;
@@ -73,7 +82,7 @@ final class RankerTraining {
             return switch (evidence) {
                 case WORDS -> new Penalty(3, 3);
                 case FOREIGN -> new Penalty(30, 100);
-                case READING -> new Penalty(300, 100);
+                case READING -> new Penalty(200, 200);
             };
         }
     }
@@ -111,6 +120,7 @@ final class RankerTraining {
                     Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
                             .toList(),
                     guides,
+                    licensed(questions, PLAIN),
                     files.getFirst(),
                     sentences);
         if (!wanted.contains("recall")) return;
@@ -157,12 +167,12 @@ final class RankerTraining {
     private static void byWords(Path folder, List<Path> documents, List<Path> files) throws IOException {
         List<Lesson> lessons = new ArrayList<>();
         for (Path file : files)
-            Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, Ranker.Evidence.WORDS, 1, lessons));
+            Quiz.ask(file, Quiz.Part.LESSONS, asked -> learn(asked, asked.found(), Ranker.Evidence.WORDS, 1, lessons));
         for (Path one : documents)
             Quiz.ask(
                     one,
                     Quiz.Part.WHOLE,
-                    stillThere(asked -> learn(asked, Ranker.Evidence.WORDS, ON_DOCUMENTS, lessons)));
+                    stillThere(asked -> learn(asked, asked.found(), Ranker.Evidence.WORDS, ON_DOCUMENTS, lessons)));
         write(
                 folder,
                 Ranker.Evidence.WORDS,
@@ -174,7 +184,7 @@ final class RankerTraining {
         List<Lesson> lessons = new ArrayList<>();
         IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
             if (Question.of(asked.question()).language() != Language.ENGLISH)
-                learn(asked, Ranker.Evidence.FOREIGN, weight, lessons);
+                learn(asked, asked.found(), Ranker.Evidence.FOREIGN, weight, lessons);
         };
         for (Path file : files) Quiz.ask(file, Quiz.Part.LESSONS, counting.apply(1));
         for (Path one : documents) Quiz.ask(one, Quiz.Part.WHOLE, counting.apply(IN_OTHER_LANGUAGES));
@@ -185,20 +195,25 @@ final class RankerTraining {
                 Stream.concat(files.stream(), documents.stream()).toList());
     }
 
-    private static void byReading(Path folder, List<Path> documents, List<Path> guides, Path english, Encoder sentences)
+    private static void byReading(
+            Path folder, List<Path> documents, List<Path> guides, List<Path> plain, Path english, Encoder sentences)
             throws IOException {
         List<Lesson> lessons = new ArrayList<>();
         // the reranker reads English only
         IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
-            if (Clues.wereRead(asked.found().candidates())) learn(asked, Ranker.Evidence.READING, weight, lessons);
+            if (!Clues.wereRead(asked.found().candidates())) return;
+            learn(asked, asked.found(), Ranker.Evidence.READING, weight, lessons);
+            // `ask` judges the best two before it reads on, and must know what it may have missed then
+            learn(asked, asked.best(), Ranker.Evidence.READING, weight / 2, lessons);
         };
         List<Path> notes = NOTES.stream().map(Path::of).toList();
         List<Path> paraphrases = PARAPHRASES.stream().map(Path::of).toList();
-        Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(1));
+        Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(ON_ARTICLES));
         Quiz.ask(IN_OTHER_WORDS, Quiz.Part.WHOLE, sentences, counting.apply(WITHOUT_A_WORD));
         for (Path one : paraphrases) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(PARAPHRASED));
         for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
         for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
+        for (Path one : plain) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(IN_PLAIN_WORDS));
         for (Path one : documents) {
             Quiz.ask(one, Quiz.Part.WHOLE, sentences, stillThere(counting.apply(ON_DOCUMENTS)));
             if (Files.exists(one.resolve("answers.tsv")))
@@ -208,7 +223,7 @@ final class RankerTraining {
                 folder,
                 Ranker.Evidence.READING,
                 lessons,
-                Stream.of(List.of(english, IN_OTHER_WORDS), paraphrases, notes, guides, documents)
+                Stream.of(List.of(english, IN_OTHER_WORDS), paraphrases, notes, guides, plain, documents)
                         .flatMap(List::stream)
                         .toList());
     }
@@ -219,14 +234,12 @@ final class RankerTraining {
         return signs;
     }
 
-    private static void learn(Quiz.Asked asked, Ranker.Evidence evidence, int weight, List<Lesson> lessons) {
-        List<Candidate> candidates = asked.found().candidates();
+    private static void learn(
+            Quiz.Asked asked, Found.Context found, Ranker.Evidence evidence, int weight, List<Lesson> lessons) {
+        List<Candidate> candidates = found.candidates();
         if (candidates.isEmpty()) return;
         boolean read = Clues.wereRead(candidates);
-        Clues together = Clues.of(
-                asked.found().question(asked.question()),
-                candidates,
-                asked.found().weights());
+        Clues together = Clues.of(found.question(asked.question()), candidates, found.weights());
         lessons.add(new Lesson(
                 together,
                 together.signs().stream()

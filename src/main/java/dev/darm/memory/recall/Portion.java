@@ -8,9 +8,20 @@ public sealed interface Portion {
     /** Those that may answer the question. */
     enum Answers implements Portion {
         /** The two most promising, which often settle the question. */
-        BEST,
+        BEST(2),
         /** As many as it takes. */
-        ALL
+        ALL(8);
+
+        private final int round;
+
+        Answers(int round) {
+            this.round = round;
+        }
+
+        /** How many are read at one time. */
+        public int round() {
+            return round;
+        }
     }
 
     /** The {@code words} that may take the place of {@code earlier}, to be read beside that. */

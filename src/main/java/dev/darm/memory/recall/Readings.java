@@ -27,10 +27,10 @@ final class Readings {
     record Amount(int together, int most, int enough) {
 
         /** Chosen on manuals: the answer is among the first 8 for 83 % of the questions, among 24 for 92 %. */
-        static final Amount FOR_AN_ANSWER = new Amount(8, 24, 1);
+        static final Amount FOR_AN_ANSWER = new Amount(Portion.Answers.ALL.round(), 24, 1);
 
         /** Chosen on manuals, notes and documents of every day: one alone gave more wrong answers, three no more right ones. */
-        static final Amount AT_A_GLANCE = new Amount(2, 2, 1);
+        static final Amount AT_A_GLANCE = new Amount(Portion.Answers.BEST.round(), Portion.Answers.BEST.round(), 1);
 
         /** For one who wants to see what memory holds. Chosen on long conversations. */
         static final Amount TO_SHOW = new Amount(16, 32, 5);
