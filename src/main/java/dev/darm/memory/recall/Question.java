@@ -101,6 +101,11 @@ public record Question(
     /** The latest questions: recall, the judge of its finds and the cache all read the same one. */
     private static final LatestReadings<String, Question> LATEST = new LatestReadings<>(16, Question::anew);
 
+    /** Each cache and each list of answers that a question passes asks for it. */
+    private static final LatestReadings<String, String> NORMALISED = new LatestReadings<>(16, Question::folded);
+
+    private static final LatestReadings<Question, Set<String>> NAMES = new LatestReadings<>(16, Question::namesAnew);
+
     public static Question of(String text) {
         return LATEST.of(text);
     }
@@ -135,6 +140,10 @@ public record Question(
 
     /** Normalises a question: two texts have the same result when they are the same question, verbatim. */
     public static String normalise(String text) {
+        return NORMALISED.of(text);
+    }
+
+    private static String folded(String text) {
         String folded = SPACE.matcher(Options.lowerBut(text)).replaceAll(" ").strip();
         return CLOSING.matcher(folded).replaceAll("");
     }
@@ -166,6 +175,10 @@ public record Question(
 
     /** The terms of words that are written large within the question, hold a digit or name a date. */
     public Set<String> names() {
+        return NAMES.of(this);
+    }
+
+    private Set<String> namesAnew() {
         Set<String> names = new HashSet<>();
         dates().forEach(date -> names.addAll(date.terms()));
         boolean first = true;
@@ -176,7 +189,7 @@ public record Question(
             names.addAll(numbers(word));
             first = false;
         }
-        return names;
+        return Collections.unmodifiableSet(names);
     }
 
     /** Whether the text is a name and nothing else: "Ada Lovelace". */
@@ -200,6 +213,7 @@ public record Question(
      * <ul>
      *   <li>every informative term of this question occurs in the taught question or in the answer;
      *   <li>every option, and every term with a digit, that the taught question names is named by this one ("port of node");
+     *   <li>so is every term that it shares with the answer, for that may be what singled it out ("York" is not "New York", nor the key the spare key);
      *   <li>the terms that both questions name come in the same order ("does A call B", "does B call A");
      *   <li>both want the same kind of answer and turn it the same way ("not", "before", "most").
      * </ul>
@@ -210,7 +224,8 @@ public record Question(
             if (!taught.words.containsKey(term) && !answer.terms().contains(term)) return false;
         }
         for (String term : taught.words.keySet()) {
-            if ((hasDigit(term) || Options.is(term)) && !words.containsKey(term)) return false;
+            if (!words.containsKey(term)
+                    && (hasDigit(term) || Options.is(term) || answer.terms().contains(term))) return false;
         }
         return sameOrder(taught.words.keySet()) && askingElsewhere().equals(taught.askingElsewhere());
     }

@@ -38,10 +38,13 @@ import java.util.TreeMap;
  * superseded leaves at once; a contested one is found like any other, and whoever asks must show its counterpart.
  *
  * <p>Capacity: where a node's entries exceed it, those with the lowest accesses × decay ({@link Decay}, from the last
- * access on, each answer counting as a replay) leave, a twentieth of the capacity at a time so that eviction costs little
- * per entry. Being put in counts as the first access. Where they go is for {@link ShardedCache} to say.
+ * access on, each answer counting as a replay) leave: a twentieth of the next two hundred in the order of their hashes, which is
+ * a fair sample. Being put in counts as the first access. Where they go is for {@link ShardedCache} to say.
  */
 public final class RapidRetrievalCache {
+
+    /** How many entries are compared for an eviction. To sort all ten thousand held up a question for as long as ten others take. */
+    private static final int SAMPLE = 200;
 
     private final RecallSettings settings;
     private final int capacity;
@@ -55,6 +58,7 @@ public final class RapidRetrievalCache {
     private final Map<String, String> watchedBy = new HashMap<>();
 
     private Hash lookedAt = Hash.ZERO;
+    private Hash sampled = Hash.ZERO;
 
     /** The cache of what this node itself is asked for: {@code darm.recall.rrc.capacity} entries. */
     public RapidRetrievalCache(RecallSettings settings) {
@@ -429,14 +433,17 @@ public final class RapidRetrievalCache {
 
     private record Worth(Hash commitment, double worth) {}
 
-    /** Removes the entries that are worth least. The newest one stays, whatever it is worth. */
+    /** Removes the entries of the next sample that are worth least. The newest one stays, whatever it is worth. */
     private List<Leaving> evict(Hash newest, Instant now) {
-        List<Worth> order = new ArrayList<>(slots.size());
-        slots.forEach((commitment, slot) -> {
-            if (!commitment.equals(newest)) order.add(new Worth(commitment, slot.accesses * decay(slot, now)));
-        });
-        order.sort(Comparator.comparingDouble(Worth::worth));
-        int target = capacity - capacity / 20;
+        List<Worth> order = new ArrayList<>();
+        while (order.size() < Math.min(SAMPLE, slots.size() - 1)) {
+            Map.Entry<Hash, Slot> next = Objects.requireNonNullElseGet(slots.higherEntry(sampled), slots::firstEntry);
+            sampled = next.getKey();
+            if (!sampled.equals(newest))
+                order.add(new Worth(sampled, next.getValue().accesses * decay(next.getValue(), now)));
+        }
+        order.sort(Comparator.comparingDouble(Worth::worth).thenComparing(Worth::commitment));
+        int target = capacity - order.size() / 20;
         List<Leaving> gone = new ArrayList<>();
         for (Worth least : order.subList(0, slots.size() - target))
             take(least.commitment()).ifPresent(gone::add);

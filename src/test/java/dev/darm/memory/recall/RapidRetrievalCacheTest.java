@@ -23,6 +23,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RapidRetrievalCacheTest {
 
@@ -101,6 +103,19 @@ class RapidRetrievalCacheTest {
         // What makes the guard needed: by cosine alone several of these would have been answered.
         Embedding taught = vector("What is the port of node 1 of the cluster?");
         assertThat(others).anyMatch(other -> taught.cosine(vector(other)) >= 0.85);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "The tide gauge of the harbour of New York is read every 12 hours., How often is the tide gauge of the harbour of New York read?, How often is the tide gauge of the harbour of York read?",
+        "The spare key of the garden shed hangs behind the kitchen door., Where does the spare key of the garden shed hang?, Where does the key of the garden shed hang?",
+        "The power supply of the Raspberry Pi Zero gives 1 ampere., How many ampere does the power supply of the Raspberry Pi Zero give?, How many ampere does the power supply of the Raspberry Pi give?"
+    })
+    void aQuestionThatLacksAWordByWhichTheAnswerWasFoundIsNotAnswered(String claim, String taught, String wider) {
+        teach(taught, index(claim, 0.9, Standing.HELD, 1));
+
+        assertThat(vector(taught).cosine(vector(wider))).isGreaterThan(0.85);
+        assertThat(nearest(wider)).isEmpty();
     }
 
     @Property(tries = 300)
@@ -228,6 +243,23 @@ class RapidRetrievalCacheTest {
         assertThat(cache.holds(entries.get(1).commitment())).isFalse();
         assertThat(cache.holds(entries.get(2).commitment())).isFalse();
         assertThat(cache.holds(entries.get(3).commitment())).isTrue();
+    }
+
+    @Test
+    void aLargeCacheLetsAFewGoAtATimeAndKeepsWhatIsAskedFor() {
+        cache = new RapidRetrievalCache(Bench.settings("darm.recall.rrc.capacity = 1000"));
+        List<LongTermEntry> asked = new ArrayList<>();
+        for (int i = 0; i < 5_000; i++) {
+            LongTermEntry entry = index("Buoy " + i + " is red.", 0.9, Standing.HELD, 1);
+            if (i < 500) {
+                teach("Which colour has buoy " + i + "?", entry);
+                cache.verbatim("Which colour has buoy " + i + "?", now);
+                asked.add(entry);
+            }
+            if (i >= 1_000) assertThat(cache.size()).isBetween(990, 1_000);
+        }
+
+        assertThat(asked).allMatch(entry -> cache.holds(entry.commitment()));
     }
 
     @Test
