@@ -55,7 +55,7 @@ final class KnownBench {
         System.out.printf("%,d claims known:%n", claims);
         Report.line("  start to ready", Report.text("%.1f s, processor %.1f s", millis / 1000.0, bed.cpuSeconds()));
         do Thread.sleep(REST_MILLIS);
-        while (bed.status(0).at("/counts/sentence vectors due").asLong() > 0);
+        while (isEncoding());
         List<String> questions = questions(documents);
         times("  a question, asked for the first time", ASKED, i -> ask(questions.get(i % questions.size())));
         String other = System.getenv().getOrDefault("BESIDE", "");
@@ -64,6 +64,14 @@ final class KnownBench {
         times("  status", LOOKS, i -> bed.status(0));
         times("  the page for Prometheus", LOOKS, i -> bed.send(0, "GET", "/metrics", ""));
         times("  one more claim, from feeding to long-term memory", FED, this::learn);
+    }
+
+    /** After a start a node makes its vectors, and makes them anew once it has the statistics of its words. */
+    private boolean isEncoding() throws IOException, InterruptedException {
+        JsonNode counts = bed.status(0).path("counts");
+        return counts.path("sentence vectors due").asLong()
+                        + counts.path("vectors outdated").asLong()
+                > 0;
     }
 
     private static List<String> questions(int documents) {

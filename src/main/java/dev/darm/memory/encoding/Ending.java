@@ -102,6 +102,8 @@ public final class Ending {
             "finished",
             "over ");
 
+    private static final Literals ANY_VERB = Literals.of(VERBS.toArray(String[]::new));
+
     /** Words by which a sentence tells of no state that holds. */
     private static final Pattern UNSURE = Pattern.compile(
             "\\b(?:not|no|never|\\w+n t|if|when|would|might|may|almost|stopped|quit|gave up|given up|started|again|resumed)\\b");
@@ -148,6 +150,7 @@ public final class Ending {
     }
 
     private static boolean hasAVerb(String lower) {
+        if (!ANY_VERB.in(lower)) return false;
         for (int at = 0; at < lower.length(); at++) {
             char first = lower.charAt(at);
             if (at > 0 && Character.isLetter(lower.charAt(at - 1))) continue;

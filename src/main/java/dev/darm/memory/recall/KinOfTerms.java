@@ -63,7 +63,7 @@ final class KinOfTerms {
                 .toList();
         List<Kin> kin = new ArrayList<>();
         for (String other : nearest) {
-            int having = LexicalIndex.having(reader, other);
+            int having = KnownTerms.having(reader, other);
             if (having > 0) kin.add(new Kin(other, kinship.shareIn(other), having));
             if (kin.size() == MOST_WEIGHED) break;
         }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Document;
@@ -32,19 +30,15 @@ import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.MultiDocValues;
-import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.index.TermStates;
-import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.BoostQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.DisjunctionMaxQuery;
-import org.apache.lucene.search.FuzzyQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
@@ -57,8 +51,7 @@ import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.search.TopScoreDocCollectorManager;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.util.BytesRef;
-import org.apache.lucene.util.automaton.Automata;
-import org.apache.lucene.util.automaton.CompiledAutomaton;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Memories by their words: Lucene, BM25F over claim text, heading and URI (Robertson, Zaragoza and Taylor 2004).
@@ -80,11 +73,6 @@ public final class LexicalIndex implements AutoCloseable {
     private static final int OF_THE_HEADING = 2;
     private static final int OF_THE_URI = 1;
 
-    /** Shorter words are too often others: "port" and "post". */
-    private static final int SHORTEST_MISSPELT = 5;
-
-    private static final int LONG_WORD = 8;
-    private static final int MOST_KNOWN = 1_024;
     static final int MAX_TERM_CHARS = 256;
     /** A term that more memories have is common, and so is one that so many times as many have as the rarest of a question. */
     private static final int COMMON = 1_000;
@@ -97,9 +85,6 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Of so many of the best messages, those beside them are found too: a reply often shares no word with what was asked. */
     private static final int ANSWERED = 10;
-
-    /** The search for what a word was meant to be takes hundreds of states for each of its letters. */
-    private static final int LONGEST_MISSPELT = 64;
 
     /** So many messages before and behind, none more lines away than {@link #NEAR}. */
     private static final int BESIDE = 2;
@@ -124,23 +109,13 @@ public final class LexicalIndex implements AutoCloseable {
     private final SearcherManager searchers;
     private boolean changed;
 
-    /** The terms that were asked for since the index last changed: to look them up costs more than the search. */
-    private final Map<List<String>, Known> known = new HashMap<>();
-
-    /** The term that is looked for when one is asked for, which is itself or what it was {@link #meant} to be, how many memories have that, and a query that knows where they lie. */
-    private record Known(String term, int having, Query query) {
-
-        static Known in(IndexSearcher searcher, String term) throws IOException {
-            Term word = new Term(TEXT, term);
-            TermStates places = TermStates.build(searcher, word, true);
-            return new Known(term, places.docFreq(), new TermQuery(word, places));
-        }
-    }
+    /** Those of the index as it was last searched; null once it has changed. */
+    private @Nullable KnownTerms known;
 
     /** A term that is looked for, with how many memories have it, and its kin. */
     private record Sought(String term, int having, Query itself, List<KinOfTerms.Kin> kin) {
 
-        Sought(Known known, List<KinOfTerms.Kin> kin) {
+        Sought(KnownTerms.Known known, List<KinOfTerms.Kin> kin) {
             this(known.term(), known.having(), known.query(), kin);
         }
 
@@ -255,7 +230,7 @@ public final class LexicalIndex implements AutoCloseable {
 
     private void refresh() throws IOException {
         searchers.maybeRefreshBlocking();
-        known.clear();
+        known = null;
         changed = false;
     }
 
@@ -279,7 +254,7 @@ public final class LexicalIndex implements AutoCloseable {
             List<Sought> sought = new ArrayList<>();
             for (String term : terms) {
                 Sought found = seek(
-                        searcher,
+                        reader,
                         term,
                         Misspellings.typed(question, term),
                         sought.size() < Kinship.MOST_TERMS ? language : Language.ENGLISH);
@@ -465,96 +440,12 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     /** A word of which memory has near kin is no slip of the pen: "reicht" is not "Recht". */
-    private Sought seek(IndexSearcher searcher, String term, String typed, Language language) throws IOException {
-        IndexReader reader = searcher.getIndexReader();
+    private Sought seek(IndexReader reader, String term, String typed, Language language) throws IOException {
+        if (known == null) known = new KnownTerms(reader);
         List<KinOfTerms.Kin> kin = KinOfTerms.in(reader, language, term);
-        if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR) return new Sought(Known.in(searcher, term), kin);
-        Known found = lookUp(searcher, term, typed);
+        if (!kin.isEmpty() && kin.getFirst().share() >= Kinship.NEAR) return new Sought(known.asItIs(term), kin);
+        KnownTerms.Known found = known.asMeant(term, typed);
         return new Sought(found, found.term().equals(term) ? kin : KinOfTerms.in(reader, language, found.term()));
-    }
-
-    /** @param typed see {@link Misspellings#typed} */
-    private Known lookUp(IndexSearcher searcher, String term, String typed) throws IOException {
-        List<String> key = List.of(term, typed);
-        Known before = known.get(key);
-        if (before != null) return before;
-        Known itself = Known.in(searcher, term);
-        Optional<String> meant =
-                itself.having() == 0 ? meant(searcher.getIndexReader(), term, typed) : Optional.empty();
-        Known found = meant.isPresent() ? Known.in(searcher, meant.get()) : itself;
-        if (known.size() == MOST_KNOWN) known.clear();
-        if (term.length() + typed.length() <= MAX_TERM_CHARS) known.put(key, found);
-        return found;
-    }
-
-    /** For a term that no memory has, the nearest one that some have: a letter more, less, changed or swapped, two in a long word. */
-    private static Optional<String> meant(IndexReader reader, String term, String typed) throws IOException {
-        if (Math.max(term.length(), typed.length()) > LONGEST_MISSPELT
-                || !term.chars().allMatch(Character::isLetter)) return Optional.empty();
-        Optional<String> byLetters = commonest(reader, Misspellings.termsMeantBy(typed));
-        if (byLetters.isPresent() || Misspellings.knowsAllOf(typed)) return byLetters;
-        if (term.length() < SHORTEST_MISSPELT) return withALetterDoubled(reader, term);
-        Optional<String> nearest = within(reader, term, 1);
-        return nearest.isPresent() || term.length() < LONG_WORD ? nearest : within(reader, term, 2);
-    }
-
-    /** Of hundreds of {@code terms}, which an automaton looks for at once, the one that most memories have. */
-    private static Optional<String> commonest(IndexReader reader, List<String> terms) throws IOException {
-        if (terms.isEmpty()) return Optional.empty();
-        CompiledAutomaton any = new CompiledAutomaton(
-                Automata.makeBinaryStringUnion(
-                        terms.stream().map(BytesRef::new).distinct().sorted().toList()),
-                true,
-                false,
-                true);
-        return best(reader, any, (term, having) -> having);
-    }
-
-    /** The stem of "midle" is too short for any other slip. */
-    private static Optional<String> withALetterDoubled(IndexReader reader, String term) throws IOException {
-        if (term.length() + 1 < SHORTEST_MISSPELT) return Optional.empty();
-        for (int at = 1; at < term.length() - 1; at++) {
-            String doubled = term.substring(0, at + 1) + term.substring(at);
-            if (having(reader, doubled) > 0) return Optional.of(doubled);
-        }
-        return Optional.empty();
-    }
-
-    /** Of the terms that begin like {@code term} and lie within so many {@code edits}, the one that differs in the least share of its letters. */
-    private static Optional<String> within(IndexReader reader, String term, int edits) throws IOException {
-        // of two that are as near, the one that more memories have
-        return best(
-                reader,
-                FuzzyQuery.getFuzzyAutomaton(term, edits, 1, true),
-                (other, having) ->
-                        1 - (double) edits / Math.min(term.length(), other.length()) + Math.min(0.01, having / 1e6));
-    }
-
-    /**
-     * The term with the highest score above 0 that {@code wanted} accepts.
-     *
-     * @param score of a term, and of how many memories have it
-     */
-    private static Optional<String> best(
-            IndexReader reader, CompiledAutomaton wanted, ToDoubleBiFunction<String, Integer> score)
-            throws IOException {
-        org.apache.lucene.index.Terms all = MultiTerms.getTerms(reader, TEXT);
-        if (all == null) return Optional.empty();
-        String best = null;
-        double highest = 0;
-        TermsEnum found = wanted.getTermsEnum(all);
-        for (BytesRef one = found.next(); one != null; one = found.next()) {
-            String term = one.utf8ToString();
-            double its = score.applyAsDouble(term, found.docFreq());
-            if (its <= highest) continue;
-            highest = its;
-            best = term;
-        }
-        return Optional.ofNullable(best);
-    }
-
-    static int having(IndexReader reader, String term) throws IOException {
-        return reader.docFreq(new Term(TEXT, term));
     }
 
     private static Map<String, Double> weights(IndexReader reader, List<Sought> terms) {
