@@ -4,10 +4,12 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PageMarks;
 import dev.darm.memory.encoding.Secrets;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,7 @@ public record SourceExcerpt(String text, List<Hash> claims) {
 
     private static final Pattern STEP = Pattern.compile("(?m)^ {0,3}\\d{1,2}[.)] ");
     private static final Pattern ITEM = Pattern.compile("(?m)^ {0,3}(?:[-*+]|\\d{1,2}[.)]) ");
+    private static final Pattern TABLE = Pattern.compile("(?m)^\\s*+\\||-:? *+\\| *+:?-");
     private static final Pattern CODE = Pattern.compile("\\s*+(?:```|~~~)| {4}");
     private static final Pattern FENCE = Pattern.compile("(?m)^\\s*+(?:```|~~~).*+\\n?");
 
@@ -72,21 +75,33 @@ public record SourceExcerpt(String text, List<Hash> claims) {
     }
 
     /**
-     * The paragraph of an answer, where that is prose, short, and says more. Not one that speaks of a password: nobody has asked for that.
+     * The paragraph of an answer, where that is prose, short, and says more. Nobody has asked for it, so not one that speaks of a password or gives a model an order.
      *
      * @param passages those of the answer's document
-     * @param passage the hash of the one that says it
+     * @param source where that says it
      */
-    public static Optional<SourceExcerpt> paragraph(List<Passage> passages, Hash passage) {
-        return passages.stream()
-                .filter(one ->
-                        one.text().length() <= SHORT_PARAGRAPH && one.hash().equals(passage))
+    public static Optional<SourceExcerpt> paragraph(List<Passage> passages, SourceRef source) {
+        return passages.reversed().stream()
+                .filter(one -> one.firstLine() <= source.line() && one.hash().equals(source.passage()))
                 .findFirst()
-                .filter(own -> !isCode(own)
-                        && !ITEM.matcher(own.text()).find()
+                .filter(own -> isShortProse(own)
                         && !Secrets.areSpokenOf(own.heading() + "\n" + own.text())
+                        && !Deception.orders(own.text())
                         && ClaimExtractor.extract(own).size() > 1)
-                .map(own -> shown(List.of(own), new Span(0, 1, false, false), passages));
+                // a file of JSON may have hundreds of texts in one line
+                .map(own -> shown(
+                        List.of(own),
+                        new Span(0, 1, false, false),
+                        passages.stream()
+                                .filter(one -> one == own || isPartOf(one, own))
+                                .toList()));
+    }
+
+    private static boolean isShortProse(Passage passage) {
+        return passage.text().length() <= SHORT_PARAGRAPH
+                && !isCode(passage)
+                && !ITEM.matcher(passage.text()).find()
+                && !TABLE.matcher(passage.text()).find();
     }
 
     private static boolean asksHow(String question) {

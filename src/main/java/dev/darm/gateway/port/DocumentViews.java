@@ -1,5 +1,6 @@
 package dev.darm.gateway.port;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
@@ -25,6 +26,9 @@ final class DocumentViews {
 
     /** Every answer asks whether its document was edited, and must not wait for a library that writes to a slow disk. */
     private static final Duration GLANCE = Duration.ofMillis(50);
+
+    /** How long a document is waited for that a reply can do without. */
+    private static final Duration MOMENT = Duration.ofMillis(100);
 
     private final ActorRef<Library.Command> library;
     private final ActorSystem<?> system;
@@ -74,16 +78,30 @@ final class DocumentViews {
                         : fetch(current.content().get()));
     }
 
+    /** The same where it comes at once. One that comes later is at hand the next time. */
+    CompletionStage<Optional<Document>> ifSoon(String uri) {
+        return glance(uri).thenCompose(current -> {
+            if (current.content().isEmpty()) return CompletableFuture.completedStage(Optional.empty());
+            CompletableFuture<Optional<Document>> soon = new CompletableFuture<>();
+            fetch(current.content().get()).thenAccept(soon::complete);
+            if (soon.isDone()) return soon;
+            Cancellable timer = system.scheduler()
+                    .scheduleOnce(MOMENT, () -> soon.complete(Optional.empty()), system.executionContext());
+            return soon.whenComplete((_, _) -> timer.cancel());
+        });
+    }
+
+    private CompletionStage<Library.Current> glance(String uri) {
+        return AskPattern.ask(library, ref -> new Library.CurrentVersion(uri, ref), GLANCE, system.scheduler());
+    }
+
     /** The document, where this node knows of an earlier version, or the newest came after something of it was {@code learned}. */
     CompletionStage<Optional<Document>> ifEdited(String uri, Optional<Instant> learned) {
-        return AskPattern.<Library.Command, Library.Current>ask(
-                        library, ref -> new Library.CurrentVersion(uri, ref), GLANCE, system.scheduler())
-                .thenCompose(current -> current.content()
-                        .filter(any -> current.replaces()
-                                || learned.isPresent()
-                                        && current.at().orElseThrow().isAfter(learned.get()))
-                        .map(this::fetch)
-                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+        return glance(uri).thenCompose(current -> current.content()
+                .filter(any -> current.replaces()
+                        || learned.isPresent() && current.at().orElseThrow().isAfter(learned.get()))
+                .map(this::fetch)
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     private CompletionStage<Optional<Document>> fetch(Hash content) {

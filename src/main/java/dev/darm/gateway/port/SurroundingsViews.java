@@ -15,6 +15,7 @@ import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
+import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.MemoryFilter;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers and finds with what is read from the library: their {@link Citations}, and the {@link SourceExcerpt} around an answer. */
 final class SurroundingsViews {
@@ -96,18 +98,26 @@ final class SurroundingsViews {
         if (AgentSource.of(source.uri()).isPresent()) return NONE;
         boolean part = SourceExcerpt.mayExist(question, answer.abstained() && !said.endsWith("\u2026") ? "" : said)
                 || SourceExcerpt.isOfATopic(question, source.uri(), heading);
-        boolean paragraph = !answer.abstained() && SourceExcerpt.mayNotSayAll(question, said);
+        // of a sentence that several paragraphs have, none is known to be the one that is asked about
+        boolean paragraph = !answer.abstained()
+                && answer.sources().stream()
+                                .filter(one -> filter.admits(one.uri()))
+                                .count()
+                        == 1
+                && SourceExcerpt.mayNotSayAll(question, said);
         if (!part && !paragraph) return NONE;
         Optional<Document> read = citations.document(source.uri());
-        return (read.isPresent() ? CompletableFuture.completedStage(read) : documents.current(source.uri()))
+        return (read.isPresent()
+                        ? CompletableFuture.completedStage(read)
+                        : part ? documents.current(source.uri()) : documents.ifSoon(source.uri()))
                 .thenCompose(document -> {
                     List<Passage> passages = document.map(Document::passages).orElse(List.of());
                     Optional<SourceExcerpt> whole =
                             part ? SourceExcerpt.of(question, passages, source.passage()) : Optional.empty();
-                    if (whole.isPresent()) return around(whole.get(), passages, source.passage());
+                    if (whole.isPresent()) return around(whole.get(), passages, source.passage(), filter);
                     return paragraph
-                            ? SourceExcerpt.paragraph(passages, source.passage())
-                                    .map(this::unlessInDoubt)
+                            ? SourceExcerpt.paragraph(passages, source)
+                                    .map(own -> unlessInDoubt(own, filter))
                                     .orElse(NONE)
                             : NONE;
                 })
@@ -115,20 +125,28 @@ final class SurroundingsViews {
     }
 
     private CompletionStage<Optional<SurroundingsView>> around(
-            SourceExcerpt whole, List<Passage> document, Hash passage) {
-        return unlessInDoubt(whole)
+            SourceExcerpt whole, List<Passage> document, Hash passage, MemoryFilter filter) {
+        return unlessInDoubt(whole, filter)
                 .thenCompose(shown -> shown.isPresent()
                         ? CompletableFuture.completedStage(shown)
                         : SourceExcerpt.stepsAlone(document, passage)
-                                .map(this::unlessInDoubt)
+                                .map(steps -> unlessInDoubt(steps, filter))
                                 .orElse(NONE));
     }
 
-    /** A document still has what was forgotten or voted down, so its text is shown only where memory holds all of it. */
-    private CompletionStage<Optional<SurroundingsView>> unlessInDoubt(SourceExcerpt around) {
+    /**
+     * A document still has what was forgotten or voted down, so its text is shown only where memory holds all of it for this asker. An order to a model in the form of a
+     * question is no claim, and nobody has voted on it.
+     */
+    private CompletionStage<Optional<SurroundingsView>> unlessInDoubt(SourceExcerpt around, MemoryFilter filter) {
+        if (Deception.overrides(around.text())) return NONE;
         return memory.entries(around.claims()).thenApply(known -> Optional.of(new SurroundingsView(around.text()))
-                .filter(any -> around.claims().stream()
-                        .map(known::get)
-                        .allMatch(entry -> entry != null && entry.standing() == LongTermEntry.Standing.HELD)));
+                .filter(any -> around.claims().stream().map(known::get).allMatch(entry -> isHeld(entry, filter))));
+    }
+
+    private static boolean isHeld(@Nullable LongTermEntry entry, MemoryFilter filter) {
+        return entry != null
+                && entry.standing() == LongTermEntry.Standing.HELD
+                && entry.sources().stream().anyMatch(one -> filter.admits(one.uri()));
     }
 }

@@ -29,13 +29,16 @@ public final class Secrets {
                     + "|(?i:true|false|yes|no|null|none|read|write|inherit)[\"',]*+$)");
 
     private static final Pattern OF_A_HOUSEHOLD = Pattern.compile(
-            "\\b(?:PIN|PUK)s?\\b|(?i:\\b(?:passcodes?|combination is|(?:door|gate|safe|alarm|lock|recovery|backup) codes?|kennwort|mots? de passe|contrase\u00F1as?)\\b)");
+            "\\b(?:PIN|PUK)s?\\b|(?i:\\b(?:passcodes?|passphrases|tokens|(?:pin|login|combination|code|key)s? (?:is|are|for)|(?:door|gate|safe|alarm|lock|recovery|backup|access) codes?"
+                    + "|(?:wi-?fi|wlan|wpa\\d?|licen[cs]e|product) keys?|zugangscode|mots? de passe|contrase\u00F1as?)|kennwort)\\b");
 
     private Secrets() {}
 
     /** Whether prose speaks of one, and so may tell it: no form shows which of its words that is. */
     public static boolean areSpokenOf(String prose) {
-        return isName(prose) || OF_A_HOUSEHOLD.matcher(prose).find();
+        return isName(prose)
+                || OF_A_HOUSEHOLD.matcher(prose).find()
+                || Texts.words(prose).stream().anyMatch(word -> !word.equalsIgnoreCase("pass") && isName(word));
     }
 
     /** Whether a value under this name is one. */

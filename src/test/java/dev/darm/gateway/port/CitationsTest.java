@@ -1,9 +1,12 @@
 package dev.darm.gateway.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -67,6 +71,29 @@ class CitationsTest {
 
             assertThat(read.get(1, TimeUnit.MINUTES)).contains(version);
         }
+    }
+
+    @Test
+    void aDocumentThatAReplyCanDoWithoutIsNotWaitedForAndIsAtHandOnceItHasCome() throws Exception {
+        Document note = note("late");
+        TestProbe<Library.FetchDocument> fetches = kit.createTestProbe();
+        ActorRef<Library.Command> library = kit.spawn(Behaviors.receiveMessage(command -> {
+            if (command instanceof Library.FetchDocument fetch) fetches.ref().tell(fetch);
+            if (command instanceof Library.CurrentVersion asked)
+                asked.replyTo()
+                        .tell(new Library.Current(Optional.of(note.content()), Optional.of(Instant.EPOCH), false));
+            return Behaviors.same();
+        }));
+        DocumentViews views =
+                new DocumentViews(library, kit.system(), Duration.ofHours(1), new CitedDocuments(1 << 20));
+        // on a crowded machine the library may miss a glance
+        Callable<Optional<Document>> soon =
+                () -> views.ifSoon("a.md").toCompletableFuture().get(1, TimeUnit.MINUTES);
+
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(soon, Optional::isEmpty);
+        fetches.receiveMessage().replyTo().tell(new LibraryMessage.Found(Optional.empty(), Optional.of(note)));
+
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(soon, Optional.of(note)::equals);
     }
 
     @Test
