@@ -302,9 +302,10 @@ public final class Bench implements AutoCloseable {
         for (Candidate one : found.candidates())
             claims.putIfAbsent(Excerpt.of(one, question), one.claim().text());
         Map<String, String> read = new LinkedHashMap<>();
-        for (String passage : ((RecallMessage.Judge)
-                        new Readings().begin(0, question, found, new Readings.Amount(most, most, 1), Instant.EPOCH))
-                .passages()) read.put(passage, claims.get(passage));
+        // where nothing was found, nothing is read
+        if (new Readings().begin(0, question, found, new Readings.Amount(most, most, 1), Instant.EPOCH)
+                instanceof RecallMessage.Judge judge)
+            for (String passage : judge.passages()) read.put(passage, claims.get(passage));
         return read;
     }
 }
