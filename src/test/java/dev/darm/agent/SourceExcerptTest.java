@@ -133,8 +133,9 @@ class SourceExcerptTest {
                 "The tokens are tulip and rose.",
                 "Das Gerätekennwort ist tulip."))
             assertThat(paragraph("router", router + secret)).as(secret).isEmpty();
-        assertThat(paragraph("router", router + "Its cables pass through the wall."))
-                .isPresent();
+        for (String none :
+                List.of("Its cables pass through the wall.", "Its exit code is 2.", "It reads 40 tokens a second."))
+            assertThat(paragraph("router", router + none)).as(none).isPresent();
     }
 
     @Test

@@ -78,7 +78,7 @@ final class DocumentViews {
                         : fetch(current.content().get()));
     }
 
-    /** The same where it comes at once. One that comes later is at hand the next time. */
+    /** The same where it comes at once. */
     CompletionStage<Optional<Document>> ifSoon(String uri) {
         return glance(uri).thenCompose(current -> {
             if (current.content().isEmpty()) return CompletableFuture.completedStage(Optional.empty());

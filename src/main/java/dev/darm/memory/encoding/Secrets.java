@@ -29,7 +29,7 @@ public final class Secrets {
                     + "|(?i:true|false|yes|no|null|none|read|write|inherit)[\"',]*+$)");
 
     private static final Pattern OF_A_HOUSEHOLD = Pattern.compile(
-            "\\b(?:PIN|PUK)s?\\b|(?i:\\b(?:passcodes?|passphrases|tokens|(?:pin|login|combination|code|key)s? (?:is|are|for)|(?:door|gate|safe|alarm|lock|recovery|backup|access) codes?"
+            "\\b(?:PIN|PUK)s?\\b|(?i:\\b(?:passcodes?|passphrases|(?:pin|login|combination|(?<!(?:exit|status|error|return|source) )code|key|token)s? (?:is|are|for)|(?:door|gate|safe|alarm|lock|recovery|backup|access) codes?"
                     + "|(?:wi-?fi|wlan|wpa\\d?|licen[cs]e|product) keys?|zugangscode|mots? de passe|contrase\u00F1as?)|kennwort)\\b");
 
     private Secrets() {}
