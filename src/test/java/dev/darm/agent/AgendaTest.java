@@ -150,6 +150,22 @@ class AgendaTest {
     }
 
     @Test
+    void theCacheKeepsNoEventForTomorrowAnotherMayBeTheNext() throws IOException {
+        try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {
+            diary.learn("calendar.md", """
+                    | Event | Date | Location |
+                    |---|---|---|
+                    | Dentist | Monday, 5 January 2099 | Celle |
+                    | Dentist | Monday, 6 January 2098 | Gotha |
+                    """);
+            Answer first = diary.ask("When is the dentist?");
+
+            assertThat(first.text()).contains("2098");
+            assertThat(diary.ask("When is the dentist?").tier()).isEqualTo(first.tier());
+        }
+    }
+
+    @Test
     void aTaskOfOrgWithNotesIsOneAndItsDeadlineItsOwn() throws IOException {
         try (AgentWithNotes org = new AgentWithNotes(Optional.empty())) {
             org.learn("flat.org", """

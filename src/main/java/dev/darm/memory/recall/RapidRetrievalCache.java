@@ -321,10 +321,11 @@ public final class RapidRetrievalCache {
     }
 
     private static double cosine(Question question, Probe vectors, Slot slot) {
-        double best = question.coveredBy(slot.statement)
-                        && !question.isEchoedBy(slot.entry.claim().text())
-                ? vectors.cosine(slot.vector)
-                : -1;
+        String claim = slot.entry.claim().text();
+        double best =
+                question.coveredBy(slot.statement) && Wording.begins(claim, question) && !question.isEchoedBy(claim)
+                        ? vectors.cosine(slot.vector)
+                        : -1;
         for (Known known : slot.questions.values()) {
             if (question.coveredBy(known.question(), slot.statement))
                 best = Math.max(best, vectors.cosine(known.vector()));

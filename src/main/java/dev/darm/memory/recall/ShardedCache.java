@@ -196,6 +196,8 @@ final class ShardedCache {
                         .isEmpty()
                 // it answers one tense of a question, and not the other
                 && DocumentStatus.in(entry.heading()).isEmpty()
+                // which event of a calendar is meant depends on the day
+                && !EventSeries.DATE.matcher(entry.claim().text()).find()
                 && ValidTime.of(entry.claim().text()).isEmpty();
     }
 

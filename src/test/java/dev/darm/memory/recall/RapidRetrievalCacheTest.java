@@ -118,6 +118,48 @@ class RapidRetrievalCacheTest {
         assertThat(nearest(wider)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "When does the night ferry go to Helgoland harbour?, When does the night ferry go from Helgoland harbour?",
+        "How old is the wooden bridge of the harbour railway?, How long is the wooden bridge of the harbour railway?",
+        "Who is the treasurer of the allotment garden club?, Who was the treasurer of the allotment garden club?",
+        "Who supervises Margarete Lindqvist?, Who supervised Margarete Lindqvist?",
+        "Which service is called by the payment gateway?, Which service calls the payment gateway?",
+        "When may the greenhouse ventilator be serviced?, When must the greenhouse ventilator be serviced?",
+        "What lies on the kitchen cupboard of the boathouse?, What lies in the kitchen cupboard of the boathouse?",
+        "Where is the old key of the greenhouse cupboard?, Where is the key of the greenhouse cupboard?"
+    })
+    void aSmallWordTellsTwoQuestionsApart(String taught, String other) {
+        LongTermEntry entry = index("Ida knows it.", 0.9, Standing.HELD, 1);
+        teach(taught, entry);
+
+        assertThat(nearest("Hi, " + taught)).contains(entry);
+        assertThat(nearest(other)).isEmpty();
+    }
+
+    @Test
+    void aPrepositionMayStandBeforeTheQuestionAndAWordOfTheAnswerInIt() {
+        LongTermEntry entry = index("The harbour gateway listens on TCP port 25520.", 0.9, Standing.HELD, 1);
+        teach("Which port does the harbour gateway listen on?", entry);
+
+        assertThat(nearest("On what port does the harbour gateway listen?")).contains(entry);
+        assertThat(nearest("Which TCP port does the harbour gateway listen on?"))
+                .contains(entry);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Margarete's sister is allergic to roasted hazelnuts., Is Margarete allergic to roasted hazelnuts?",
+        "The night ferry goes from Helgoland harbour., Does the night ferry go to Helgoland harbour?",
+        "Margarete Lindqvist was the treasurer., Is Margarete Lindqvist the treasurer?"
+    })
+    void aClaimThatOnlyHasTheTermsOfAQuestionIsLeftToTheSearch(String claim, String question) {
+        LongTermEntry entry = index(claim, 0.9, Standing.HELD, 1);
+
+        assertThat(nearest(claim)).contains(entry);
+        assertThat(nearest(question)).isEmpty();
+    }
+
     @Property(tries = 300)
     void aQuestionThatNamesAnythingElseIsNeverAnswered(
             @ForAll("vocabulary") List<String> words,
