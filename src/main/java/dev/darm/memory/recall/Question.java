@@ -216,7 +216,7 @@ public record Question(
      *   <li>so is every term that it shares with the answer, for that may be what singled it out ("York" is not "New York", nor the key the spare key);
      *   <li>the terms that both questions name come in the same order ("does A call B", "does B call A");
      *   <li>both want the same kind of answer and turn it the same way ("not", "before", "most");
-     *   <li>their small words are the same too ({@link Wording}).
+     *   <li>their small words are the same too ({@link QuestionWording}).
      * </ul>
      */
     boolean coveredBy(Question taught, ClaimTerms answer) {
@@ -228,7 +228,7 @@ public record Question(
             if (!words.containsKey(term)
                     && (hasDigit(term) || Options.is(term) || answer.terms().contains(term))) return false;
         }
-        return Wording.isSame(this, taught, answer.terms())
+        return QuestionWording.isSame(this, taught, answer.terms())
                 && sameOrder(taught.words.keySet())
                 && askingElsewhere().equals(taught.askingElsewhere());
     }

@@ -322,10 +322,11 @@ public final class RapidRetrievalCache {
 
     private static double cosine(Question question, Probe vectors, Slot slot) {
         String claim = slot.entry.claim().text();
-        double best =
-                question.coveredBy(slot.statement) && Wording.begins(claim, question) && !question.isEchoedBy(claim)
-                        ? vectors.cosine(slot.vector)
-                        : -1;
+        double best = question.coveredBy(slot.statement)
+                        && QuestionWording.begins(claim, question)
+                        && !question.isEchoedBy(claim)
+                ? vectors.cosine(slot.vector)
+                : -1;
         for (Known known : slot.questions.values()) {
             if (question.coveredBy(known.question(), slot.statement))
                 best = Math.max(best, vectors.cosine(known.vector()));

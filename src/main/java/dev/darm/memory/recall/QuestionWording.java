@@ -11,7 +11,7 @@ import java.util.Set;
  * Compares a question with a known text word by word, for the cache, which answers without looking at any other claim. Terms are not enough for that: they leave out
  * "to" and "from", "is" and "was", "how old" and "how long". Where the wordings differ, memory is searched, which costs milliseconds and no answer.
  */
-final class Wording {
+final class QuestionWording {
 
     /** The words that never tell two questions apart. */
     private static final Set<String> IDLE =
@@ -19,7 +19,7 @@ final class Wording {
 
     private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "of", "for", "to", "from", "with", "by");
 
-    private Wording() {}
+    private QuestionWording() {}
 
     /** Whether {@code question} has the words of {@code taught} in their order, and beyond them only {@code ofTheAnswer}, which are terms. */
     static boolean isSame(Question question, Question taught, Set<String> ofTheAnswer) {
