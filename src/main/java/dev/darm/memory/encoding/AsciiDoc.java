@@ -3,9 +3,8 @@ package dev.darm.memory.encoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,6 +27,7 @@ final class AsciiDoc {
     private static final Pattern ITEM = Pattern.compile("\\s*(\\*{1,5}|-|\\.{1,5}|\\d{1,4}\\.)\\s+(\\S.*)");
     private static final Pattern TERM = Pattern.compile("\\s*(\\S.{0,200}?)(?:::+|;;)(?:\\s+(\\S.*))?");
     private static final Pattern BOLD = Pattern.compile("(?<![\\w*`])\\*{1,2}([\\w<-][^*`]{0,100})\\*{1,2}");
+    private static final Pattern SLANTED = Pattern.compile("(?<![\\w`])_([^\\s_`][^_`]{0,100}+)_(?!\\w)");
     private static final Pattern HINT = Pattern.compile("(?:NOTE|TIP|IMPORTANT|WARNING|CAUTION):\\s+");
     private static final Pattern BLOCK_MACRO =
             Pattern.compile("(?:image|include|video|audio|toc|ifdef|ifndef|ifeval|endif)::.*");
@@ -40,30 +40,20 @@ final class AsciiDoc {
     private static final Pattern CELL = Pattern.compile(
             "(?:(?<!\\S)(?:(?=[\\d.])(?<columns>\\d{0,2})(?:\\.(?<rows>\\d{1,2}))?[+*])?[<^>]?(?:\\.[<^>])?[adehlmsv]?)?(?<!\\\\)\\|");
 
+    /** One value of a line, behind its separator. */
+    private static final Pattern COMMA = Pattern.compile("(?:^|,)((?:\\s*+(?:\"[^\"]*+\")++)?+[^,]*+)");
+
+    private static final Pattern COLON = Pattern.compile("(?:^|:)((?:[^:\\\\]++|\\\\.?)*+)");
+
     /** The characters under the headings of old documents, by level. */
     private static final String UNDERLINES = "=-~^+";
-
-    private static final Pattern LINK = Pattern.compile("(?:link:)?((?:https?|ftp|mailto):[^\\s\\[\\]]+)\\[([^\\]]*)]");
-    private static final Pattern REFERENCE = Pattern.compile("(?:link|xref):([^\\s\\[\\]]+)\\[([^\\]]*)]");
-    private static final Pattern TO_A_MANUAL = Pattern.compile("\\blink(?:man|git):([\\w.-]{1,60})\\[(\\d)]");
-    private static final Pattern CROSS = Pattern.compile("<<([^,<>]+)(?:,\\s*([^<>]+))?>>");
-    private static final Pattern KEY = Pattern.compile("(?:kbd|btn|pass):\\[([^\\]]*)]");
-    private static final Pattern MENU = Pattern.compile("menu:([^\\s\\[]+)\\[([^\\]]*)]");
-    private static final Pattern PICTURE = Pattern.compile("(?:image|icon):[^\\s:\\[][^\\s\\[]*\\[[^\\]]*]");
-    private static final Pattern FOOTNOTE = Pattern.compile("\\s*footnote:\\[([^\\]]*)]");
-    /** {@code [.path]#Save#}, {@code #marked#}. */
-    private static final Pattern MARKED = Pattern.compile("(?:\\[[.\\w% -]+]|(?<!\\S))#([^#\\s][^#]*)#(?!\\w)");
-
-    private static final Pattern LITERAL = Pattern.compile("`\\+([^`]+)\\+`");
-    private static final Pattern NAMED = Pattern.compile("\\{([\\w-]{1,60})}");
-    private static final Pattern BREAK = Pattern.compile("\\s\\+$");
 
     private static final int FEWEST_HEADINGS = 3;
     private static final String INSIDE = "   ";
 
     private final List<String> lines;
     private final List<String> plain = new ArrayList<>();
-    private final Map<String, String> attributes = new TreeMap<>();
+    private final AsciiDocInline inline = new AsciiDocInline();
 
     /** The marks of the open lists, the outermost first. */
     private final List<String> marks = new ArrayList<>();
@@ -77,8 +67,11 @@ final class AsciiDoc {
     /** Whether the paragraph is code by its indentation. */
     private boolean literal;
 
+    /** The line that ends the last example, sidebar or quotation. These have no headings, so a rule in one begins code. */
+    private int blockEnd = -1;
+
     private AsciiDoc(List<String> lines) {
-        this.lines = lines;
+        this.lines = new ArrayList<>(lines);
     }
 
     /** Whether a text has several of: the headings of AsciiDoc, which unlike those of a wiki do not end with equals signs; its links to manual pages; its anchors above underlined headings. */
@@ -97,7 +90,7 @@ final class AsciiDoc {
             return line.endsWith("]]")
                     && lines.get(at + 2).matches("-{3,}|~{3,}")
                     && lines.get(at + 2).length() == lines.get(at + 1).length();
-        return line.contains("link") && TO_A_MANUAL.matcher(line).find();
+        return line.contains("link") && AsciiDocInline.TO_A_MANUAL.matcher(line).find();
     }
 
     /** {@code lines} as Markdown, as many as they are. */
@@ -159,10 +152,14 @@ final class AsciiDoc {
             marks.clear();
             return "";
         }
-        if (OTHER_MARK.matcher(line).matches()) return "";
+        if (OTHER_MARK.matcher(line).matches()) {
+            int end = at > blockEnd ? endOf(at, line) : blockEnd;
+            if (end < lines.size()) blockEnd = end;
+            return "";
+        }
         Matcher attribute = ATTRIBUTE.matcher(line);
         if (attribute.matches()) {
-            attributes.put(attribute.group(1), attribute.group(2) == null ? "" : attribute.group(2));
+            inline.define(attribute.group(1), Objects.toString(attribute.group(2), ""));
             return "";
         }
         Matcher heading = HEADING.matcher(line);
@@ -172,11 +169,13 @@ final class AsciiDoc {
             // the marks may stand behind it too
             String closing = " " + heading.group(1);
             return "#".repeat(heading.group(1).length()) + " "
-                    + inline(words.endsWith(closing) ? words.substring(0, words.length() - closing.length()) : words);
+                    + inline.of(
+                            words.endsWith(closing) ? words.substring(0, words.length() - closing.length()) : words);
         }
         // the title of a picture or a table
         if (line.length() > 1 && line.charAt(0) == '.' && line.charAt(1) != '.' && line.charAt(1) != ' ') return "";
-        return text(at, line);
+        AsciiDocInline.close(lines, at);
+        return text(at, lines.get(at).stripTrailing());
     }
 
     /** A paragraph that is indented at all is shown as it is written; within a list it may also be what a term means. */
@@ -189,17 +188,18 @@ final class AsciiDoc {
 
     private String text(int at, String line) {
         Matcher item = ITEM.matcher(line);
-        if (item.matches()) return listed(item.group(1)) + inline(item.group(2));
+        if (item.matches()) return listed(item.group(1)) + inline.of(item.group(2));
         Matcher term = TERM.matcher(line);
         if (term.matches()) {
-            // in code the marks of bold print would stay
-            String name = BOLD.matcher(inline(term.group(1))).replaceAll("$1");
-            String meaning = term.group(2) == null ? "" : " " + inline(term.group(2));
+            // in code the marks of bold and slanted print would stay
+            String name = SLANTED.matcher(BOLD.matcher(inline.of(term.group(1))).replaceAll("$1"))
+                    .replaceAll("$1");
+            String meaning = term.group(2) == null ? "" : " " + inline.of(term.group(2));
             return listed("::") + (name.indexOf('`') < 0 ? "`" + name + "`" : name) + ":" + meaning;
         }
         boolean begins = at == 0 || plain.get(at - 1).isBlank();
         if (begins && !attached && !Character.isWhitespace(line.charAt(0))) marks.clear();
-        String said = inline(HINT.matcher(line).replaceFirst(""));
+        String said = inline.of(HINT.matcher(line).replaceFirst(""));
         return attached ? INSIDE.repeat(Math.max(1, marks.size())) + said.strip() : said;
     }
 
@@ -218,15 +218,15 @@ final class AsciiDoc {
 
     /** Whether the line at {@code at} underlines the one before it, as old documents write headings. */
     private boolean underlines(int at) {
-        if (at == 0
-                || at > 1 && !lines.get(at - 2).isBlank() && !lines.get(at - 2).startsWith("[[")) return false;
+        if (at == 0 || at <= blockEnd || at > 1 && !plain.get(at - 2).isBlank()) return false;
         String line = lines.get(at).stripTrailing();
         String above = lines.get(at - 1).stripTrailing();
         return line.length() > 2
                 && UNDERLINES.indexOf(line.charAt(0)) >= 0
                 && line.chars().allMatch(c -> c == line.charAt(0))
                 && Math.abs(line.length() - above.length()) <= 1
-                && above.chars().anyMatch(Character::isLetter)
+                && above.chars().anyMatch(Character::isLetterOrDigit)
+                && !plain.get(at - 1).isBlank()
                 && !ABOUT_BLOCK.matcher(above).matches()
                 && above.charAt(0) != '.';
     }
@@ -238,10 +238,14 @@ final class AsciiDoc {
     private void table(int at, String mark) {
         int end = endOf(at, mark);
         List<Cell> cells = new ArrayList<>();
+        Optional<Pattern> separator = separator(mark);
         int inFirst = 0;
         boolean head = about.contains("header") && !about.contains("noheader");
         for (int i = at + 1; i < end; i++) {
-            cells(lines.get(i).strip(), cells);
+            String line = lines.get(i).strip();
+            if (line.startsWith("//") || BLOCK_MACRO.matcher(line).matches()) continue;
+            if (separator.isPresent()) values(line, separator.get(), cells);
+            else cells(line, cells);
             if (inFirst > 0 || cells.isEmpty()) continue;
             TableGrid first = new TableGrid();
             cells.forEach(cell -> first.add("", cell.columns(), ""));
@@ -257,6 +261,23 @@ final class AsciiDoc {
             if (grid.width() >= columns || cell == cells.getLast()) rows.add(grid.endRowOrName());
         }
         plain.addAll(TableLines.filling(TableLines.of(rows, head), Math.min(lines.size(), end + 1) - at));
+    }
+
+    /** What parts the values of a table that has no bars. */
+    private Optional<Pattern> separator(String mark) {
+        if (about.contains("separator")) return Optional.empty();
+        if (mark.startsWith(",") || about.matches(".*format=\\W?csv.*")) return Optional.of(COMMA);
+        return mark.startsWith(":") || about.matches(".*format=\\W?dsv.*") ? Optional.of(COLON) : Optional.empty();
+    }
+
+    private void values(String line, Pattern value, List<Cell> cells) {
+        if (line.isEmpty()) return;
+        value.matcher(line).results().forEach(found -> {
+            String text = found.group(1).strip().replace("\\:", ":");
+            if (value == COMMA && text.length() > 1 && text.startsWith("\"") && text.endsWith("\""))
+                text = text.substring(1, text.length() - 1).replace("\"\"", "\"");
+            cells.add(new Cell(new StringBuilder(inline.of(text)), "", ""));
+        });
     }
 
     /** Adds the cells of {@code line} to {@code cells}, or the line to the last of them. */
@@ -276,7 +297,7 @@ final class AsciiDoc {
 
     private void toLast(String text, List<Cell> cells) {
         if (!text.isBlank() && !cells.isEmpty())
-            cells.getLast().text().append(' ').append(inline(text.strip()));
+            cells.getLast().text().append(' ').append(inline.of(text.strip()));
     }
 
     /** As the words in brackets above a table say, else as many as its first line has. */
@@ -291,39 +312,5 @@ final class AsciiDoc {
                 .map(column -> REPEATED.matcher(column.strip()))
                 .mapToInt(repeated -> repeated.matches() ? Integer.parseInt(repeated.group(1)) : 1)
                 .sum();
-    }
-
-    private String inline(String written) {
-        String text = BREAK.matcher(written).replaceFirst("");
-        text = NAMED.matcher(text)
-                .replaceAll(name -> Matcher.quoteReplacement(
-                        attributes.getOrDefault(name.group(1), "").isEmpty()
-                                ? name.group()
-                                : attributes.get(name.group(1))));
-        text = PICTURE.matcher(text).replaceAll("");
-        text = FOOTNOTE.matcher(text).replaceAll(" ($1)");
-        text = LINK.matcher(text).replaceAll(link -> Matcher.quoteReplacement(linked(link.group(2), link.group(1))));
-        text = TO_A_MANUAL.matcher(text).replaceAll("$1($2)");
-        text = REFERENCE
-                .matcher(text)
-                .replaceAll(link -> Matcher.quoteReplacement(named(link.group(2), link.group(1))));
-        text = CROSS.matcher(text)
-                .replaceAll(link -> Matcher.quoteReplacement(link.group(2) == null ? link.group(1) : link.group(2)));
-        text = KEY.matcher(text).replaceAll("$1");
-        text = MENU.matcher(text).replaceAll("$1 > $2");
-        text = LITERAL.matcher(text).replaceAll("`$1`");
-        return MARKED.matcher(text).replaceAll("$1");
-    }
-
-    private static String linked(String words, String address) {
-        String name = named(words, "");
-        return name.isEmpty() ? address : "[" + name + "](" + address + ")";
-    }
-
-    /** The words of a link without what says how it opens. */
-    private static String named(String words, String otherwise) {
-        String name =
-                words.replaceFirst(",\\s*\\w+=.*", "").replaceFirst("\\^$", "").strip();
-        return name.isEmpty() ? otherwise : name;
     }
 }
