@@ -462,6 +462,7 @@ final class PlainPassages {
         captions.at(from).filter(running -> !path.contains(running)).ifPresent(path::add);
         for (Definition one : terms) path.add(one.term());
         if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
+        if (restructured) path.replaceAll(RestructuredText::withoutEmphasis);
         NoteDate written = date.under(path);
         written.unlessIn(path).ifPresent(path::add);
         for (Pieces.Piece piece : Pieces.of(written.resolve(text), from + 1))

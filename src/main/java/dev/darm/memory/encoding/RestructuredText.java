@@ -26,7 +26,12 @@ final class RestructuredText {
             Pattern.compile("(\\s*)\\.\\.\\s+(?:\\|[^|]+\\|\\s+)?([\\w:+-]+) ?::(?:\\s+(.*))?");
 
     /** {@code .. _a-label:}, and comments. */
-    private static final Pattern REMARK = Pattern.compile("(\\s*)\\.\\.(?:\\s.*)?");
+    private static final Pattern REMARK = Pattern.compile("(\\s*)(?:\\.\\.(?:\\s.*)?|__ \\S++\\s*+)");
+
+    /** Those of them that a blank line ends, whatever is indented behind it: a label, and a comment without words. */
+    private static final Pattern SHORT_REMARK = Pattern.compile("\\s*+(?:\\.\\. _.*:(?:\\s.*)?|\\.\\.\\s*+|__ .*)");
+
+    private static final Pattern DEFAULT = Pattern.compile("\\s++:default:\\s++(\\S.*)");
 
     /** {@code .. [#soot] Soot is black.}, and citations. */
     private static final Pattern FOOTNOTE = Pattern.compile("(\\s*)\\.\\.\\s+\\[[\\w#*.-]{1,60}](?:\\s+(.*))?");
@@ -53,6 +58,10 @@ final class RestructuredText {
             option cmdoption envvar describe confval function method class attribute data exception tab group-tab tab-item dropdown
             card grid-item-card collapse""");
 
+    /** The same, where they have a text; most leave that to the program's source. */
+    private static final Set<String> NAMING_SOURCE =
+            StopWords.words("automodule autoclass automethod autofunction autoattribute autodata autoexception");
+
     /** The same, as projects name those that they make for themselves. */
     private static final Pattern NAMING_TOO = Pattern.compile(
             "(?:[\\w-]*[-_:])?(?:conf(?:ig)?|setting|opt(?:ion)?|var(?:iable)?|param(?:eter)?|property|command|signal|event)");
@@ -74,7 +83,11 @@ final class RestructuredText {
 
     /** Code, which is passed over, or {@code *words*} and {@code **words**}. */
     private static final Pattern EMPHASIS = Pattern.compile(
-            "`[^`]{1,300}`|(?<![^\\s(\\[])(\\*{1,2})(?=[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'-])");
+            "`[^`]{1,300}`|(?<![^\\s(\\[/\"'])(\\*{1,2})(?=-{0,2}[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'/\\\\-])");
+
+    /** Code, which is passed over, the mark of a footnote, the underscore of a reference of one word, a blank that only parts two marks, or the backslash before a star. */
+    private static final Pattern UNSEEN = Pattern.compile(
+            "(?<code>`[^`]{1,300}`)| ?\\[(?:\\d{1,3}|\\*|#[\\w.-]{0,60})]_(?!\\w)|(?<=[\\p{L}\\p{N}])__?(?=[.,;:)]?(?:\\s|$))(?<!\\b_\\w{1,60})|(?<=\\S)\\\\ (?=\\S)|\\\\(?=\\*)");
 
     private static final Pattern TELLING =
             Pattern.compile("\\.\\. (?:[a-z][a-z-]{2,30}::(?: .*)?|_[\\w .-]{1,80}:(?: \\S+)?)");
@@ -97,19 +110,23 @@ final class RestructuredText {
                 == 2;
     }
 
-    /** A {@code passage} without the stars of emphasis, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
+    /** A {@code passage} without the stars of emphasis and the marks of references, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
     static String withoutEmphasis(String passage) {
-        if (passage.indexOf('*') < 0 || BlockMarks.indent(passage) >= MarkdownPassages.INSET) return passage;
+        if (BlockMarks.indent(passage) >= MarkdownPassages.INSET) return passage;
         int code = passage.indexOf("\n```");
         String prose = code < 0 ? passage : passage.substring(0, code);
-        return EMPHASIS.matcher(prose).replaceAll(found -> found.group(1) == null ? "$0" : "$2")
+        String plain = EMPHASIS.matcher(prose).replaceAll(found -> found.group(1) == null ? "$0" : "$2");
+        return UNSEEN.matcher(plain).replaceAll(found -> found.group("code") == null ? "" : "$0")
                 + passage.substring(prose.length());
     }
 
     /** {@code lines} as plain text, as many as they are. */
     static List<String> plain(List<String> lines) {
+        Substitutions substitutions = new Substitutions(lines);
+        List<String> plain = RestructuredTitles.underlined(
+                blocks(lines).stream().map(substitutions::in).toList());
         // a mark may go on in the next line
-        return List.of(inline(String.join("\n", blocks(lines))).split("\n", -1));
+        return List.of(inline(String.join("\n", plain)).split("\n", -1));
     }
 
     private static List<String> blocks(List<String> lines) {
@@ -130,7 +147,9 @@ final class RestructuredText {
                 plain.add(footnote.group(2) == null ? "" : footnote.group(1) + footnote.group(2));
                 for (String more : lines.subList(at + 1, end)) plain.add(footnote.group(1) + more.strip());
             } else if (remark.matches()) {
-                int end = end(lines, at + 1, remark.group(1).length());
+                boolean ends = SHORT_REMARK.matcher(line).matches()
+                        && (at + 1 == lines.size() || lines.get(at + 1).isBlank());
+                int end = ends ? at + 1 : end(lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");
             } else {
                 plain.add(NUMBERED.matcher(line).replaceFirst("${indent}1. "));
@@ -144,7 +163,9 @@ final class RestructuredText {
         int margin = directive.group(1).length();
         int end = end(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
+        List<String> inside = lines.subList(plain.size() + 1, end);
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1))
+                || NAMING_SOURCE.contains(name) && inside.stream().anyMatch(RestructuredText::isText)
                 || NAMING_TOO.matcher(name).matches();
         String argument =
                 (says && !LAYING_OUT.contains(name) || names) && directive.group(3) != null ? directive.group(3) : "";
@@ -156,7 +177,7 @@ final class RestructuredText {
         }
         String first = CODE.contains(name) ? PlainPassages.BEFORE_CODE : argument;
         plain.add(first.isEmpty() ? "" : directive.group(1) + first);
-        List<String> inside = lines.subList(plain.size(), end);
+        if (names) inside = withDefault(inside);
         if (name.equals("list"))
             inside = inside.stream()
                     .map(line -> ITEM_OF_A_CASE.matcher(line).replaceFirst("$1$3 $2: "))
@@ -182,6 +203,39 @@ final class RestructuredText {
             for (String line : inside)
                 plain.add(CODE.contains(name) && !OPTION.matcher(line).matches() ? line : "");
         }
+    }
+
+    private static boolean isText(String line) {
+        return !line.isBlank() && !OPTION.matcher(line).matches();
+    }
+
+    /** The lines of a setting with its option {@code :default:} as a sentence: behind the first paragraph, which says what the setting is, unless that leads something in. */
+    private static List<String> withDefault(List<String> inside) {
+        for (int at = BlockMarks.behindBlank(inside, 0);
+                at < inside.size() && OPTION.matcher(inside.get(at)).matches();
+                at++) {
+            Matcher value = DEFAULT.matcher(inside.get(at));
+            if (!value.matches()) continue;
+            String sentence = "The default is " + closed(value.group(1));
+            int last = at;
+            while (last < inside.size() && !inside.get(last).isBlank()) last++;
+            boolean wraps = inside.subList(at, last).stream().anyMatch(RestructuredText::isText);
+            if (wraps) return inside;
+            last = BlockMarks.behindBlank(inside, last);
+            boolean prose =
+                    last < inside.size() && !REMARK.matcher(inside.get(last)).matches();
+            while (last + 1 < inside.size() && !inside.get(last + 1).isBlank()) last++;
+            List<String> lines = new ArrayList<>(inside);
+            if (prose && inside.get(last).stripTrailing().matches(".*[\\p{L}\\p{N}.)`]"))
+                lines.set(last, closed(inside.get(last)) + " " + sentence);
+            else lines.set(at, " ".repeat(BlockMarks.indent(inside.get(at))) + sentence);
+            return lines;
+        }
+        return inside;
+    }
+
+    private static String closed(String words) {
+        return words.stripTrailing() + (words.stripTrailing().endsWith(".") ? "" : ".");
     }
 
     /** The index behind the lines from {@code from} on that are further in than {@code margin}. */
