@@ -1,11 +1,13 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Terms;
-import dev.darm.memory.encoding.Texts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Compares a question with a known text word by word, for the cache, which answers without looking at any other claim. Terms are not enough for that: they leave out
@@ -13,11 +15,14 @@ import java.util.Set;
  */
 final class QuestionWording {
 
-    /** The words that never tell two questions apart. */
+    /** The words that tell no two questions apart, but in "tank A" and "What does Ada do?". */
     private static final Set<String> IDLE =
             Set.of("a", "an", "the", "please", "what", "which", "do", "does", "is", "are");
 
     private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "of", "for", "to", "from", "with", "by");
+
+    /** A word, or a sign that is no punctuation. */
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}]++|[\\p{S}%#&&[^`]]");
 
     private QuestionWording() {}
 
@@ -29,7 +34,7 @@ final class QuestionWording {
         return stems(ours).equals(stems(theirs));
     }
 
-    /** Whether {@code claim} begins with the words of {@code question}: what Ada's sister is, Ada need not be. */
+    /** Whether {@code claim} begins with the words of {@code question}: that on the allergy of Ada's sister does not begin with "Ada is allergic". */
     static boolean begins(String claim, Question question) {
         return Collections.indexOfSubList(stems(of(claim)), stems(of(Question.spelt(question.text())))) == 0;
     }
@@ -40,7 +45,14 @@ final class QuestionWording {
     }
 
     private static List<String> of(String text) {
-        List<String> words = new ArrayList<>(Texts.lowerCaseWords(text));
+        List<String> written =
+                WORD.matcher(text).results().map(MatchResult::group).toList();
+        List<String> words = new ArrayList<>();
+        for (String word : written) {
+            boolean tells =
+                    word.equals("A") && !words.isEmpty() || word.equals("do") && words.size() + 1 == written.size();
+            words.add(tells ? word.toUpperCase(Locale.ROOT) : word.toLowerCase(Locale.ROOT));
+        }
         // "On what port does it listen?"
         if (words.size() > 1
                 && PREPOSITIONS.contains(words.getFirst())

@@ -127,6 +127,9 @@ class RapidRetrievalCacheTest {
         "Which service is called by the payment gateway?, Which service calls the payment gateway?",
         "When may the greenhouse ventilator be serviced?, When must the greenhouse ventilator be serviced?",
         "What lies on the kitchen cupboard of the boathouse?, What lies in the kitchen cupboard of the boathouse?",
+        "What is the capacity of the greenhouse water tank A?, What is the capacity of the greenhouse water tank?",
+        "What does the greenhouse ventilation controller do?, What is the greenhouse ventilation controller?",
+        "Which greenhouse tanks hold > 500 litres?, Which greenhouse tanks hold < 500 litres?",
         "Where is the old key of the greenhouse cupboard?, Where is the key of the greenhouse cupboard?"
     })
     void aSmallWordTellsTwoQuestionsApart(String taught, String other) {
