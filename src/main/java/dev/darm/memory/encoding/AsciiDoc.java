@@ -41,9 +41,9 @@ final class AsciiDoc {
             "(?:(?<!\\S)(?:(?=[\\d.])(?<columns>\\d{0,2})(?:\\.(?<rows>\\d{1,2}))?[+*])?[<^>]?(?:\\.[<^>])?[adehlmsv]?)?(?<!\\\\)\\|");
 
     /** One value of a line, behind its separator. */
-    private static final Pattern COMMA = Pattern.compile("(?:^|,)((?:\\s*+(?:\"[^\"]*+\")++)?+[^,]*+)");
+    private static final Pattern COMMA = Pattern.compile(",((?:\\s*+(?:\"[^\"]*+\")++)?+[^,]*+)");
 
-    private static final Pattern COLON = Pattern.compile("(?:^|:)((?:[^:\\\\]++|\\\\.?)*+)");
+    private static final Pattern COLON = Pattern.compile(":((?:[^:\\\\]++|\\\\.?)*+)");
 
     /** The characters under the headings of old documents, by level. */
     private static final String UNDERLINES = "=-~^+";
@@ -218,7 +218,10 @@ final class AsciiDoc {
 
     /** Whether the line at {@code at} underlines the one before it, as old documents write headings. */
     private boolean underlines(int at) {
-        if (at == 0 || at <= blockEnd || at > 1 && !plain.get(at - 2).isBlank()) return false;
+        if (at == 0
+                || attached
+                || at <= blockEnd
+                || at > 1 && !plain.get(at - 2).isBlank()) return false;
         String line = lines.get(at).stripTrailing();
         String above = lines.get(at - 1).stripTrailing();
         return line.length() > 2
@@ -244,6 +247,13 @@ final class AsciiDoc {
         for (int i = at + 1; i < end; i++) {
             String line = lines.get(i).strip();
             if (line.startsWith("//") || BLOCK_MACRO.matcher(line).matches()) continue;
+            // a value in quotation marks may go on
+            if (separator.equals(Optional.of(COMMA))) {
+                StringBuilder row = new StringBuilder(line);
+                for (boolean open = opensQuotation(line); open && i + 1 < end; open ^= opensQuotation(lines.get(i)))
+                    row.append(' ').append(lines.get(++i).strip());
+                line = row.toString();
+            }
             if (separator.isPresent()) values(line, separator.get(), cells);
             else cells(line, cells);
             if (inFirst > 0 || cells.isEmpty()) continue;
@@ -263,16 +273,20 @@ final class AsciiDoc {
         plain.addAll(TableLines.filling(TableLines.of(rows, head), Math.min(lines.size(), end + 1) - at));
     }
 
-    /** What parts the values of a table that has no bars. */
+    /** The form of the values of a table that has no bars. */
     private Optional<Pattern> separator(String mark) {
         if (about.contains("separator")) return Optional.empty();
         if (mark.startsWith(",") || about.matches(".*format=\\W?csv.*")) return Optional.of(COMMA);
         return mark.startsWith(":") || about.matches(".*format=\\W?dsv.*") ? Optional.of(COLON) : Optional.empty();
     }
 
+    private static boolean opensQuotation(String line) {
+        return line.chars().filter(c -> c == '"').count() % 2 == 1;
+    }
+
     private void values(String line, Pattern value, List<Cell> cells) {
         if (line.isEmpty()) return;
-        value.matcher(line).results().forEach(found -> {
+        value.matcher((value == COMMA ? "," : ":") + line).results().forEach(found -> {
             String text = found.group(1).strip().replace("\\:", ":");
             if (value == COMMA && text.length() > 1 && text.startsWith("\"") && text.endsWith("\""))
                 text = text.substring(1, text.length() - 1).replace("\"\"", "\"");

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,17 @@ final class AsciiDocInline {
     private static final Pattern MARKED = Pattern.compile("(?:\\[[.\\w% -]+]|(?<!\\S))#([^#\\s][^#]*)#(?!\\w)");
 
     private static final Pattern LITERAL = Pattern.compile("`\\+([^`]+)\\+`");
-    private static final Pattern NAMED = Pattern.compile("\\{([\\w-]{1,60})}");
+
+    /** Stands around the number of a literal that has been taken out; no text has it. */
+    private static final String PLACE = "\u0001";
+
+    private static final Pattern PLACES = Pattern.compile(PLACE + "(\\d{1,9})" + PLACE);
+    private static final Pattern NAMED = Pattern.compile("(?<!\\\\)\\{([\\w-]{1,60})}");
     private static final Pattern BREAK = Pattern.compile("\\s\\+$");
 
     /** Code, which is passed over, or an anchor: {@code [[id]]}, {@code [[id,its text]]}, {@code anchor:id[]}. */
     private static final Pattern ANCHOR = Pattern.compile(
-            "(?<code>`[^`]{1,300}`)|(?<!\\[)\\[\\[[\\p{L}_][\\w:.-]{0,100}+(?:,[^\\]]{0,200}+)?]]|\\banchor:[\\w:.-]{1,100}+\\[[^\\]]{0,200}+]");
+            "(?<code>`[^`]{1,300}`)|(?<![\\[+])\\[\\[[\\p{L}_][\\w:.-]{0,100}+(?:,[^\\]]{0,200}+)?]]|\\banchor:[\\w:.-]{1,100}+\\[[^\\]]{0,200}+]");
 
     /** Code, which is passed over, or code as older documents write it: {@code +name+}. */
     private static final Pattern BETWEEN_PLUSES =
@@ -35,14 +41,17 @@ final class AsciiDocInline {
 
     /** The marks within curved quotation marks: {@code "`so`"}, and in older documents {@code ``so''}. */
     private static final Pattern QUOTED =
-            Pattern.compile("(?<![\\w`])(?:\"`([^`]{1,300}+)`\"|``([^`]{1,300}?)'')(?!\\w)");
+            Pattern.compile("(?<![\\w`])(?:\"`([^`]{1,300}+)`\"|``([^`]{1,300}?)'')(?![\\w`])");
 
     private static final Pattern CODE = Pattern.compile("`[^`]{1,300}`");
     private static final Pattern ROLE = Pattern.compile("(?<![\\w`])\\[\\.[a-z][\\w.-]{0,60}+](?=[`*_])");
 
     /** A link or a cross reference whose words go on in the next line. */
     private static final Pattern UNCLOSED = Pattern.compile(
-            "(?:\\b(?:https?|link|xref|footnote):[^\\s\\[\\]]{0,600}+\\[[^\\]]*+|(?<cross><<[\\p{L}_][^,<>]{0,200}+,[^<>]*+))$");
+            "(?:\\b(?:https?|link|xref|footnote):[^\\s\\[\\]]{0,600}+\\[[^\\]]{0,300}+|(?<cross><<[\\p{L}_][^,<>]{0,200}+,[^<>]{0,300}+))$");
+
+    /** The end of a link's words that says how it opens. */
+    private static final Pattern OPENING = Pattern.compile("\\^?,\\s*\\w+=.*|\\^$");
 
     /** How many further lines it may take. */
     private static final int MOST_LINES = 3;
@@ -52,8 +61,8 @@ final class AsciiDocInline {
 
     /** Begins with those that every document has, but for the ones whose character would be a mark in Markdown. */
     private final Map<String, String> attributes = new HashMap<>(Map.of(
-            "empty", "", "zwsp", "", "nbsp", " ", "sp", " ", "plus", "+", "pp", "++", "cpp", "C++", "deg", "\u00B0",
-            "startsb", "[", "endsb", "]"));
+            "empty", "", "zwsp", "", "nbsp", " ", "sp", " ", "cpp", "C++", "deg", "\u00B0", "startsb", "[", "endsb",
+            "]"));
 
     /** Lets a link that begins in the line {@code at} end there; the rest of its words stay where they are. */
     static void close(List<String> lines, int at) {
@@ -66,14 +75,16 @@ final class AsciiDocInline {
             if (line.isBlank()) return;
             if (end < 0) continue;
             lines.set(at, lines.get(at).stripTrailing() + mark);
-            lines.set(next, line.substring(0, end) + line.substring(end + mark.length()));
+            lines.set(
+                    next,
+                    OPENING.matcher(line.substring(0, end)).replaceFirst("") + line.substring(end + mark.length()));
             return;
         }
     }
 
     /** One without a value only switches something on. */
     void define(String name, String value) {
-        String meant = withAttributes(value);
+        String meant = withAttributes(value.replace(PLACE, ""));
         if (meant.isEmpty() || meant.length() > LONGEST_VALUE) attributes.remove(name);
         else attributes.put(name, meant);
     }
@@ -84,8 +95,21 @@ final class AsciiDocInline {
     }
 
     String of(String written) {
-        String text = withAttributes(BREAK.matcher(written).replaceFirst(""));
-        text = ANCHOR.matcher(text).replaceAll(found -> found.group("code") == null ? "" : "$0");
+        // nothing within a literal is a mark
+        List<String> literals = new ArrayList<>();
+        String text = LITERAL.matcher(written.replace(PLACE, "")).replaceAll(literal -> {
+            literals.add("`" + literal.group(1) + "`");
+            return PLACE + (literals.size() - 1) + PLACE;
+        });
+        text = marks(withAttributes(BREAK.matcher(text).replaceFirst("")))
+                .replace("{plus}", "+")
+                .replace("{pp}", "++");
+        return PLACES.matcher(text)
+                .replaceAll(place -> Matcher.quoteReplacement(literals.get(Integer.parseInt(place.group(1)))));
+    }
+
+    private static String marks(String written) {
+        String text = ANCHOR.matcher(written).replaceAll(found -> found.group("code") == null ? "" : "$0");
         text = QUOTED.matcher(ROLE.matcher(text).replaceAll("")).replaceAll("\"$1$2\"");
         text = PICTURE.matcher(text).replaceAll("");
         text = FOOTNOTE.matcher(text).replaceAll(" ($1)");
@@ -95,10 +119,10 @@ final class AsciiDocInline {
                 .matcher(text)
                 .replaceAll(link -> Matcher.quoteReplacement(named(link.group(2), link.group(1))));
         text = CROSS.matcher(text)
-                .replaceAll(link -> Matcher.quoteReplacement(link.group(2) == null ? link.group(1) : link.group(2)));
+                .replaceAll(link -> Matcher.quoteReplacement(
+                        link.group(2) == null || link.group(2).isEmpty() ? link.group(1) : link.group(2)));
         text = KEY.matcher(text).replaceAll("$1");
         text = MENU.matcher(text).replaceAll("$1 > $2");
-        text = LITERAL.matcher(text).replaceAll("`$1`");
         text = BETWEEN_PLUSES.matcher(text).replaceAll(found -> found.group(1) == null ? "$0" : "`$2`");
         if (text.indexOf('&') >= 0) text = CODE.matcher(text).replaceAll(AsciiDocInline::withoutEntities);
         return MARKED.matcher(text).replaceAll("$1");
@@ -117,8 +141,7 @@ final class AsciiDocInline {
 
     /** The words of a link without what says how it opens. */
     private static String named(String words, String otherwise) {
-        String name =
-                words.replaceFirst(",\\s*\\w+=.*", "").replaceFirst("\\^$", "").strip();
+        String name = OPENING.matcher(words).replaceFirst("").strip();
         return name.isEmpty() ? otherwise : name;
     }
 }

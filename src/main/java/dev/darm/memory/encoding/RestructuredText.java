@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class RestructuredText {
     /** Those of them that a blank line ends, whatever is indented behind it: a label, and a comment without words. */
     private static final Pattern SHORT_REMARK = Pattern.compile("\\s*+(?:\\.\\. _.*:(?:\\s.*)?|\\.\\.\\s*+|__ .*)");
 
+    private static final Pattern PROSE = Pattern.compile("\\s*+[\\p{L}`]");
     private static final Pattern DEFAULT = Pattern.compile("\\s++:default:\\s++(\\S.*)");
 
     /** {@code .. [#soot] Soot is black.}, and citations. */
@@ -79,15 +81,15 @@ final class RestructuredText {
     private static final Pattern CODE_WORDS = Pattern.compile("``([^`]{1,300})``");
 
     /** Code, which is passed over, or an underscore within a name, which Pandoc escapes. */
-    private static final Pattern ESCAPED = Pattern.compile("``[^`]{1,300}``|(?<=\\w)\\\\_");
+    private static final Pattern ESCAPED = Pattern.compile("``[^`]{1,300}``|(?<=\\w)\\\\_(?=[\\w\\\\])");
 
     /** Code, which is passed over, or {@code *words*} and {@code **words**}. */
     private static final Pattern EMPHASIS = Pattern.compile(
             "`[^`]{1,300}`|(?<![^\\s(\\[/\"'])(\\*{1,2})(?=-{0,2}[\\p{L}\\p{N}])([^*`]{1,300})(?<=\\S)\\1(?![^\\s.,;:!?)\\]\"'/\\\\-])");
 
-    /** Code, which is passed over, the mark of a footnote, the underscore of a reference of one word, a blank that only parts two marks, or the backslash before a star. */
+    /** Code, which is passed over, the mark of a footnote, the underscore of a reference of one word, a blank that only parts two marks, or the backslash before a star or an underscore. */
     private static final Pattern UNSEEN = Pattern.compile(
-            "(?<code>`[^`]{1,300}`)| ?\\[(?:\\d{1,3}|\\*|#[\\w.-]{0,60})]_(?!\\w)|(?<=[\\p{L}\\p{N}])__?(?=[.,;:)]?(?:\\s|$))(?<!\\b_\\w{1,60})|(?<=\\S)\\\\ (?=\\S)|\\\\(?=\\*)");
+            "(?<code>`[^`]{1,300}`)| ?\\[(?:\\d{1,3}|\\*|#[\\w.-]{0,60})]_(?!\\w)|(?<=[\\p{L}\\p{N}])__?(?=[.,;:)]?(?:\\s|$))(?<!\\b_\\w{1,60})|(?<=[^\\s\\\\])\\\\ (?=\\S)|(?<!\\\\)\\\\(?=[*_])");
 
     private static final Pattern TELLING =
             Pattern.compile("\\.\\. (?:[a-z][a-z-]{2,30}::(?: .*)?|_[\\w .-]{1,80}:(?: \\S+)?)");
@@ -112,7 +114,7 @@ final class RestructuredText {
 
     /** A {@code passage} without the stars of emphasis and the marks of references, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
     static String withoutEmphasis(String passage) {
-        if (BlockMarks.indent(passage) >= MarkdownPassages.INSET) return passage;
+        if (BlockMarks.indent(passage) >= MarkdownPassages.INSET || passage.startsWith(">>>")) return passage;
         int code = passage.indexOf("\n```");
         String prose = code < 0 ? passage : passage.substring(0, code);
         String plain = EMPHASIS.matcher(prose).replaceAll(found -> found.group(1) == null ? "$0" : "$2");
@@ -122,11 +124,28 @@ final class RestructuredText {
 
     /** {@code lines} as plain text, as many as they are. */
     static List<String> plain(List<String> lines) {
-        Substitutions substitutions = new Substitutions(lines);
+        // twice, for a substitution may make a title longer than its rule
         List<String> plain = RestructuredTitles.underlined(
-                blocks(lines).stream().map(substitutions::in).toList());
+                new Substitutions(lines).in(RestructuredTitles.underlined(blocks(lines))));
         // a mark may go on in the next line
         return List.of(inline(String.join("\n", plain)).split("\n", -1));
+    }
+
+    /** The indexes of the lines that are code: those that are indented behind two colons, or below a directive for it. */
+    static BitSet code(List<String> lines) {
+        BitSet code = new BitSet();
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (!line.contains(PlainPassages.BEFORE_CODE)) continue;
+            Matcher directive = DIRECTIVE.matcher(line);
+            if (directive.matches()
+                    ? !CODE.contains(directive.group(2))
+                    : !line.stripTrailing().endsWith(PlainPassages.BEFORE_CODE)) continue;
+            int end = end(lines, at + 1, Math.max(BlockMarks.indent(line), BlockMarks.listMark(line)));
+            code.set(at + 1, end);
+            at = end - 1;
+        }
+        return code;
     }
 
     private static List<String> blocks(List<String> lines) {
@@ -165,7 +184,8 @@ final class RestructuredText {
         boolean says = SAYING.contains(name);
         List<String> inside = lines.subList(plain.size() + 1, end);
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1))
-                || NAMING_SOURCE.contains(name) && inside.stream().anyMatch(RestructuredText::isText)
+                || NAMING_SOURCE.contains(name)
+                        && inside.stream().dropWhile(line -> !line.isBlank()).anyMatch(RestructuredText::isText)
                 || NAMING_TOO.matcher(name).matches();
         String argument =
                 (says && !LAYING_OUT.contains(name) || names) && directive.group(3) != null ? directive.group(3) : "";
@@ -223,10 +243,12 @@ final class RestructuredText {
             if (wraps) return inside;
             last = BlockMarks.behindBlank(inside, last);
             boolean prose =
-                    last < inside.size() && !REMARK.matcher(inside.get(last)).matches();
+                    last < inside.size() && PROSE.matcher(inside.get(last)).lookingAt();
             while (last + 1 < inside.size() && !inside.get(last + 1).isBlank()) last++;
             List<String> lines = new ArrayList<>(inside);
-            if (prose && inside.get(last).stripTrailing().matches(".*[\\p{L}\\p{N}.)`]"))
+            if (prose
+                    && isText(inside.get(last))
+                    && inside.get(last).stripTrailing().matches(".*[\\p{L}\\p{N}.)`]"))
                 lines.set(last, closed(inside.get(last)) + " " + sentence);
             else lines.set(at, " ".repeat(BlockMarks.indent(inside.get(at))) + sentence);
             return lines;
@@ -254,7 +276,7 @@ final class RestructuredText {
                 .replaceAll(role -> Matcher.quoteReplacement(
                         role.group(1).isBlank()
                                 ? Objects.requireNonNullElse(role.group(2), role.group())
-                                : role.group(1)));
+                                : role.group(1).endsWith("_") ? "``" + role.group(1) + "``" : role.group(1)));
         text = LINK.matcher(text).replaceAll("$1");
         if (text.indexOf('\\') >= 0)
             text = ESCAPED.matcher(text).replaceAll(one -> one.group().equals("\\_") ? "_" : "$0");

@@ -36,6 +36,19 @@ class AsciiDocPagesTest {
     }
 
     @Test
+    void aRuleBelowTheWordsThatGoOnWithAnItemOpensCode() {
+        assertThat(texts("* Light it\n+\nRun:\n----\nlamp on\n----\n\nThe wick is cut straight.\n"))
+                .contains("The wick is cut straight.");
+    }
+
+    @Test
+    void anEmptyValueAndOneOverTwoLinesShiftNoOther() {
+        assertThat(texts(",===\nLamp,Size,Oil\n\n,5,\"thin,\nclear\"\nStorm,6,thick\n,===\n"))
+                .anyMatch(one -> one.contains("Size: 5; Oil: thin, clear"))
+                .anyMatch(one -> one.contains("Lamp: Storm; Size: 6; Oil: thick"));
+    }
+
+    @Test
     void aTermIsItsNameWithoutItsAnchor() {
         assertThat(texts("[[height]]*height* _millimetres_::\nThe flame is kept so high.\n"))
                 .containsExactly("`height millimetres`: The flame is kept so high.");
@@ -45,6 +58,10 @@ class AsciiDocPagesTest {
     @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
             The lamp reads +wick.conf+ at start.                     # The lamp reads `wick.conf` at start.
             The lamp adds 1 + 2 + 3 and knows C++ and g++.           # The lamp adds 1 + 2 + 3 and knows C++ and g++.
+            The lamp counts by {pp}i or i{pp} at night.              # The lamp counts by ++i or i++ at night.
+            The lamp prints `+{nbsp}&lt;+` and +[[bin]]+.            # The lamp prints `{nbsp}&lt;` and `[[bin]]`.
+            The lamp is lit as <<lighting,>> says.                   # The lamp is lit as lighting says.
+            The lamp burns link:oil.html[thin~oil,window=_blank].    # The lamp burns thin oil.
             The lamp is written in {cpp}.                            # The lamp is written in C++.
             The lamp then says "`out of oil`".                       # The lamp then says "out of oil".
             The lamp then says ``out of oil''.                       # The lamp then says "out of oil".

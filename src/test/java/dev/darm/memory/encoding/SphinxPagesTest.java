@@ -124,10 +124,32 @@ class SphinxPagesTest {
     }
 
     @Test
+    void codeNeitherTakesNorDefinesASubstitutionAndATitleMayBeOne() {
+        String page = """
+                .. |v| replace:: Storm lantern
+
+                |v|
+                ===
+
+                The lamp is sold as |v| everywhere. Its name is printed by::
+
+                   echo |v| done
+
+                The page could also say::
+
+                   .. |v| replace:: Candle
+                """;
+
+        assertThat(headingOf("sold as Storm lantern", page)).endsWith("Storm lantern");
+        assertThat(texts(page)).anyMatch(one -> one.contains("echo |v| done"));
+    }
+
+    @Test
     void whatIsWrittenBelowAMethodOfTheSourceIsRead() {
         assertThat(texts("""
                 .. autoclass:: lamp.Wick
-                   :members:
+                   :members: trim,
+                      light
 
                 .. automethod:: snuff
 
@@ -139,6 +161,9 @@ class SphinxPagesTest {
     @CsvSource(delimiter = '#', textBlock = """
             The lamp needs |oil| in winter.             # The lamp needs thin paraffin in winter.
             |bulb| The lamp needs oil.                  # The lamp needs oil.
+            The lamp is lit by pressing |bulb| twice.   # The lamp is lit by pressing bulb twice.
+            The lamp prints ``a |oil| b`` at start.     # The lamp prints `a |oil| b` at start.
+            The lamp keeps :attr:`wick_` and oil\\_.   # The lamp keeps `wick_` and oil_.
             The oil freezes at 5 |deg|.                 # The oil freezes at 5 \u00B0.
             The lamp needs |unknown| in winter.         # The lamp needs |unknown| in winter.
             The lamp is made by Feuerhand_ [1]_.        # The lamp is made by Feuerhand.
@@ -154,7 +179,7 @@ class SphinxPagesTest {
                 .. |oil| replace:: thin
                    paraffin
                 .. |bulb| image:: bulb.png
-                .. |deg| unicode:: U+00B0
+                .. |deg| unicode:: &#xB0;
                 """)).containsExactly(read);
     }
 }
