@@ -74,7 +74,12 @@ final class AsciiDocInline {
             int end = line.indexOf(mark);
             if (line.isBlank()) return;
             if (end < 0) continue;
-            lines.set(at, lines.get(at).stripTrailing() + mark);
+            String begun = lines.get(at).stripTrailing();
+            // all its words are still to come
+            boolean wordless = mark.equals(">>")
+                    && open.group().strip().matches("[^,]++,")
+                    && !begun.strip().startsWith("<<");
+            lines.set(at, wordless ? begun.substring(0, open.start()) : begun + mark);
             lines.set(
                     next,
                     OPENING.matcher(line.substring(0, end)).replaceFirst("") + line.substring(end + mark.length()));

@@ -80,6 +80,8 @@ final class Substitutions {
     /** A picture is its words within a sentence, and nothing before one or alone, as a badge is. */
     private String in(String line) {
         String rest = line.strip();
+        String others = USE.matcher(rest).replaceAll(use -> pictures.containsKey(use.group(1)) ? "" : "$0");
+        if (!others.equals(rest) && others.matches("[\\s|]*+") && !rest.endsWith(" |")) return "";
         Matcher first = USE.matcher(rest);
         int from = 0;
         while (first.region(from, rest.length()).lookingAt() && pictures.containsKey(first.group(1)))

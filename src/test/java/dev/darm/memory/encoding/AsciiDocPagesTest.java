@@ -60,6 +60,7 @@ class AsciiDocPagesTest {
             The lamp adds 1 + 2 + 3 and knows C++ and g++.           # The lamp adds 1 + 2 + 3 and knows C++ and g++.
             The lamp counts by {pp}i or i{pp} at night.              # The lamp counts by ++i or i++ at night.
             The lamp prints `+{nbsp}&lt;+` and +[[bin]]+.            # The lamp prints `{nbsp}&lt;` and `[[bin]]`.
+            The lamp needs <<oil,~thin oil>> in winter.              # The lamp needs thin oil in winter.
             The lamp is lit as <<lighting,>> says.                   # The lamp is lit as lighting says.
             The lamp burns link:oil.html[thin~oil,window=_blank].    # The lamp burns thin oil.
             The lamp is written in {cpp}.                            # The lamp is written in C++.

@@ -176,6 +176,8 @@ class SphinxPagesTest {
 
                 __ https://example.org/lamp
 
+                | |bulb| |bulb|
+
                 .. |oil| replace:: thin
                    paraffin
                 .. |bulb| image:: bulb.png
