@@ -53,7 +53,8 @@ class FullDiskIT {
         assertThat(refused.exit()).as(refused::toString).isEqualTo(69);
         assertThat(refused.err())
                 .containsAnyOf("its log says why", "not stored", "nothing listens there")
-                .containsOnlyOnce("is full (0 kB free)");
+                // a node that stops may give some pages back
+                .containsOnlyOnce("is full (");
         await().atMost(Duration.ofSeconds(150))
                 .until(() -> cluster.process(0).filter(ProcessHandle::isAlive).isEmpty());
         assertThat(cluster.log(0)
