@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -214,9 +213,8 @@ public record Question(
      *   <li>every informative term of this question occurs in the taught question or in the answer;
      *   <li>every option, and every term with a digit, that the taught question names is named by this one ("port of node");
      *   <li>so is every term that it shares with the answer, for that may be what singled it out ("York" is not "New York", nor the key the spare key);
-     *   <li>the terms that both questions name come in the same order ("does A call B", "does B call A");
      *   <li>both want the same kind of answer and turn it the same way ("not", "before", "most");
-     *   <li>their small words are the same too ({@link QuestionWording}).
+     *   <li>their words, the small ones too, come in the same order ({@link QuestionWording}).
      * </ul>
      */
     boolean coveredBy(Question taught, ClaimTerms answer) {
@@ -228,23 +226,19 @@ public record Question(
             if (!words.containsKey(term)
                     && (hasDigit(term) || Options.is(term) || answer.terms().contains(term))) return false;
         }
-        return QuestionWording.isSame(this, taught, answer.terms())
-                && sameOrder(taught.words.keySet())
-                && askingElsewhere().equals(taught.askingElsewhere());
+        return QuestionWording.isSame(this, taught, answer.terms());
     }
 
-    private Set<String> askingElsewhere() {
+    private boolean asksElsewhere() {
         String lower = text.toLowerCase(Locale.ROOT);
-        return Stream.of(ASKING_ELSEWHERE, ASKING_PHRASE)
-                .flatMap(asking -> asking.matcher(lower).results())
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
+        return ASKING_ELSEWHERE.matcher(lower).find()
+                || ASKING_PHRASE.matcher(lower).find();
     }
 
     /** Whether {@code claim}, asked for nearly in its own words, answers this question: as above, with the claim as taught. */
     boolean coveredBy(ClaimTerms claim) {
         return !words.isEmpty()
-                && (language == Language.ENGLISH || askingElsewhere().isEmpty())
+                && (language == Language.ENGLISH || !asksElsewhere())
                 && asks == Asks.THING
                 && turns.equals(claim.turns())
                 && claim.terms().containsAll(words.keySet())

@@ -12,6 +12,7 @@ class QuestionTest {
     @ParameterizedTest
     @CsvSource({
         "Wann findet das Sommerfest des Vereins statt?, Wo findet das Sommerfest des Vereins statt?",
+        "\u00BFA qui\u00E9n llama el tesorero?, \u00BFQui\u00E9n llama a el tesorero?",
         "Was steht vor dem Sommerfest an?, Was steht nach dem Sommerfest an?",
         "Wie lange l\u00E4uft die Pumpe?, Wie l\u00E4uft die Pumpe?",
         "Combien de temps tourne la pompe?, Combien de fois tourne la pompe?",
