@@ -252,7 +252,12 @@ public final class DarmNode {
             DarmNode node = new DarmNode(config, system, way);
             // opens the data folder, so that a folder in use is a failure to start and not of some actor
             WorldExtension.of(system);
-            GatewayServer.start(system).toCompletableFuture().get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            CompletableFuture<?> listens = GatewayServer.start(system).toCompletableFuture();
+            // of an actor system that ends, the request for the port may never be answered
+            CompletableFuture.anyOf(listens, way.leaves(), node.ended().toCompletableFuture())
+                    .get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (!listens.isDone() && stopped(config, system).isPresent())
+                throw new IllegalStateException("it stopped before it listened");
             return node;
         } catch (RuntimeException | ExecutionException | TimeoutException e) {
             Optional<StartFailure> stopped = Optional.ofNullable(system).flatMap(started -> stopped(config, started));

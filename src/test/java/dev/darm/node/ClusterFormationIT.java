@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.darm.actor.Peers;
 import dev.darm.gateway.http.FakeNode;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes without DARM's own actors, in one JVM on loopback: who forms a cluster with whom. */
@@ -85,6 +87,31 @@ class ClusterFormationIT {
 
         await().during(Duration.ofSeconds(5)).atMost(Duration.ofSeconds(7)).until(() -> members(nodes.getFirst())
                 .isEmpty());
+    }
+
+    /** Where the end of its actor system meets its request for the port, nobody answers that: in about one start of seventy of these. */
+    @Test
+    @Timeout(value = 400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aNodeThatStopsAtAnyMomentOfItsStartComesToItsEnd() throws Exception {
+        Config quiet = ConfigFactory.parseString(
+                "akka { loglevel = OFF, coordinated-shutdown.run-by-jvm-shutdown-hook = off }");
+        Path all = folder;
+        for (int moment = 0; moment < 200; moment++) {
+            // only the end of its process is sure to free the data folder of a node that did not start
+            folder = Files.createDirectory(all.resolve("start-" + moment));
+            write("tcp, tls = off", 1);
+            Duration delay = Duration.ofNanos(moment * 60_000L);
+            try {
+                DarmNode node = DarmNode.start(
+                        NodeConfig.load(folder.resolve("node-1.conf")), quiet, NodeGuardian.create(context -> {
+                            Thread.sleep(delay);
+                            throw new IOException("the chain is another");
+                        }));
+                node.ended().toCompletableFuture().join();
+            } catch (StartFailure early) {
+                assertThat(early).hasMessageContaining("the chain is another");
+            }
+        }
     }
 
     @Test
