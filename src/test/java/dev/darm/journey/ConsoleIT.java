@@ -359,11 +359,11 @@ class ConsoleIT {
         page.value(
                 "document.querySelector('textarea').value = document.querySelector('textarea').value.replace('bay 3', 'bay 4')");
         page.value("document.querySelector('.note button').click()");
-        shows(page, "It taught 2 claims, all agreed on");
-        assertThat(cluster.get(0, "/darm/memory?standing=HELD&text=oars")
+        // the page still says of the first version that all is agreed on
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?standing=HELD&text=oars")
                         .path("entries")
                         .findValuesAsText("text"))
-                .containsExactly("The oars are in bay 4.");
+                .containsExactly("The oars are in bay 4."));
 
         page.value("window.confirm = () => true");
         page.value(

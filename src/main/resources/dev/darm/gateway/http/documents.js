@@ -322,9 +322,10 @@ async function documentsView(main) {
     documents();
   };
   const taught = (uri, state, before, looks = 0) => during(null, state, async () => {
+    // first, or claims that were read before the text was studied would pass for all
+    const waiting = (await status()).learning;
     const { claims, refused } = await taughtBy(uri);
     const agreed = claims.filter(entry => entry.tier === "LTM").length;
-    const waiting = (await status()).learning;
     // a text is studied within seconds where no other waits
     const done = !waiting.documents && (claims.length ? agreed === claims.length : looks > 3);
     state.replaceChildren(h("a", { href: "#memory?" + query({ source: uri }) },
