@@ -40,11 +40,6 @@ final class AsciiDoc {
     private static final Pattern CELL = Pattern.compile(
             "(?:(?<!\\S)(?:(?=[\\d.])(?<columns>\\d{0,2})(?:\\.(?<rows>\\d{1,2}))?[+*])?[<^>]?(?:\\.[<^>])?[adehlmsv]?)?(?<!\\\\)\\|");
 
-    /** One value of a line, behind its separator. */
-    private static final Pattern COMMA = Pattern.compile(",((?:\\s*+(?:\"[^\"]*+\")++)?+[^,]*+)");
-
-    private static final Pattern COLON = Pattern.compile(":((?:[^:\\\\]++|\\\\.?)*+)");
-
     /** The characters under the headings of old documents, by level. */
     private static final String UNDERLINES = "=-~^+";
 
@@ -241,20 +236,13 @@ final class AsciiDoc {
     private void table(int at, String mark) {
         int end = endOf(at, mark);
         List<Cell> cells = new ArrayList<>();
-        Optional<Pattern> separator = separator(mark);
+        Optional<AsciiDocValues> values = AsciiDocValues.of(mark, about);
         int inFirst = 0;
         boolean head = about.contains("header") && !about.contains("noheader");
         for (int i = at + 1; i < end; i++) {
             String line = lines.get(i).strip();
             if (line.startsWith("//") || BLOCK_MACRO.matcher(line).matches()) continue;
-            // a value in quotation marks may go on
-            if (separator.equals(Optional.of(COMMA))) {
-                StringBuilder row = new StringBuilder(line);
-                for (boolean open = opensQuotation(line); open && i + 1 < end; open ^= opensQuotation(lines.get(i)))
-                    row.append(' ').append(lines.get(++i).strip());
-                line = row.toString();
-            }
-            if (separator.isPresent()) values(line, separator.get(), cells);
+            if (values.isPresent()) i = row(values.get(), i, end, cells);
             else cells(line, cells);
             if (inFirst > 0 || cells.isEmpty()) continue;
             TableGrid first = new TableGrid();
@@ -273,25 +261,12 @@ final class AsciiDoc {
         plain.addAll(TableLines.filling(TableLines.of(rows, head), Math.min(lines.size(), end + 1) - at));
     }
 
-    /** The form of the values of a table that has no bars. */
-    private Optional<Pattern> separator(String mark) {
-        if (about.contains("separator")) return Optional.empty();
-        if (mark.startsWith(",") || about.matches(".*format=\\W?csv.*")) return Optional.of(COMMA);
-        return mark.startsWith(":") || about.matches(".*format=\\W?dsv.*") ? Optional.of(COLON) : Optional.empty();
-    }
-
-    private static boolean opensQuotation(String line) {
-        return line.chars().filter(c -> c == '"').count() % 2 == 1;
-    }
-
-    private void values(String line, Pattern value, List<Cell> cells) {
-        if (line.isEmpty()) return;
-        value.matcher((value == COMMA ? "," : ":") + line).results().forEach(found -> {
-            String text = found.group(1).strip().replace("\\:", ":");
-            if (value == COMMA && text.length() > 1 && text.startsWith("\"") && text.endsWith("\""))
-                text = text.substring(1, text.length() - 1).replace("\"\"", "\"");
-            cells.add(new Cell(new StringBuilder(inline.of(text)), "", ""));
-        });
+    /** Adds the values of the row that begins at {@code at} to {@code cells}, and returns the index of its last line. */
+    private int row(AsciiDocValues values, int at, int end, List<Cell> cells) {
+        int last = values.lastLine(lines, at, end);
+        for (String value : values.in(lines.subList(at, last + 1)))
+            cells.add(new Cell(new StringBuilder(inline.of(value)), "", ""));
+        return last;
     }
 
     /** Adds the cells of {@code line} to {@code cells}, or the line to the last of them. */
