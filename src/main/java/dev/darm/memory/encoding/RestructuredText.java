@@ -114,6 +114,8 @@ final class RestructuredText {
 
     /** A {@code passage} without the stars of emphasis and the marks of references, which {@link #plain} leaves: a line in bold print may head others, and code keeps its own. */
     static String withoutEmphasis(String passage) {
+        // each heading comes here again with every passage below it, and few have a mark
+        if (passage.indexOf('*') < 0 && passage.indexOf('_') < 0 && passage.indexOf('\\') < 0) return passage;
         if (BlockMarks.indent(passage) >= MarkdownPassages.INSET || passage.startsWith(">>>")) return passage;
         int code = passage.indexOf("\n```");
         String prose = code < 0 ? passage : passage.substring(0, code);
