@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -203,13 +204,13 @@ final class Quiz {
     }
 
     /** Learns the documents of a folder; their claims by id. */
-    private static Map<String, Claim> learn(Path folder, Bench memory) throws IOException {
+    private static NavigableMap<String, Claim> learn(Path folder, Bench memory) throws IOException {
         Path docs = folder.resolve("docs");
         List<Path> files;
         try (Stream<Path> all = Files.walk(docs)) {
             files = all.filter(Files::isRegularFile).sorted().toList();
         }
-        Map<String, Claim> known = new TreeMap<>();
+        NavigableMap<String, Claim> known = new TreeMap<>();
         Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
         for (Path file : files)
             for (ExtractedClaim claim : claims(docs.relativize(file).toString(), file))
@@ -226,25 +227,28 @@ final class Quiz {
         return known;
     }
 
-    /** Asks the questions of {@code answers.tsv} in {@code folder}, each of which one claim answers. */
+    /**
+     * Asks the questions of {@code answers.tsv} in {@code folder}. Before each stand the first digits of the claims that answer it, with commas between, or {@code -} where the
+     * documents do not say it.
+     */
     static void askOfClaims(Path folder, Encoder sentences, Consumer<Asked> each) throws IOException {
         try (Bench memory = new Bench("a", Bench.settings(""), Optional.of(sentences))) {
-            Map<String, Claim> known = learn(folder, memory);
+            NavigableMap<String, Claim> known = learn(folder, memory);
             for (String line : Files.readAllLines(folder.resolve("answers.tsv"))) {
                 String[] fields = line.split("\t", 2);
-                Optional<Claim> answer = known.entrySet().stream()
-                        .filter(one -> one.getKey().startsWith(fields[0]))
-                        .map(Map.Entry::getValue)
-                        .findFirst();
+                boolean fed = !fields[0].equals("-");
+                Set<String> right = new HashSet<>();
+                for (String digits : fields[0].split(","))
+                    for (Claim claim : known.subMap(digits, digits + "g").values())
+                        right.add(claim.text().replace('\n', ' '));
                 // a later version of DARM may read the document another way
-                if (answer.isEmpty()) continue;
-                String wanted = answer.get().text().replace('\n', ' ');
+                if (fed && right.isEmpty()) continue;
                 if (memory.askUnread(fields[1], MemoryFilter.NONE) instanceof Found.Context found)
                     each.accept(new Asked(
-                            true,
+                            fed,
                             fields[1],
-                            wanted::equals,
-                            wanted::equals,
+                            right::contains,
+                            right::contains,
                             read(memory, fields[1], found, Portion.Answers.ALL),
                             read(memory, fields[1], found, Portion.Answers.BEST),
                             found,
