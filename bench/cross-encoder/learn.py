@@ -4,13 +4,16 @@ usage: [START=ADAPTER.safetensors] learn.py MODEL.onnx TOKENIZER.json ADAPTER.sa
 
 LESSONS is what CrossEncoderLessons wrote (.jsonl), or a file in the form of SQuAD (.json), of which the other sentences of a paragraph are the
 wrong answers; SHARE says how often it is drawn from. Of each question the model sees three passages, of which one or none answers.
+The wrong ones are those that it was most taken in by when it last read them, and a question that it has mastered comes again less often.
 With START it goes on from an adapter that it made earlier.
 
 Its judgement is mostly how well each word piece of the question is matched by one of the passage (late interaction, Khattab and Zaharia 2020).
 The model knows that before it has learned anything here, and so needs a small part of the questions that a judge by the first piece does.
 """
+import functools
 import json
 import math
+import multiprocessing
 import os
 import random
 import re
@@ -33,7 +36,15 @@ SETTLED = 4
 # word pieces at most, and the logit of a cosine of 1, as CrossEncoder.java has them
 QUESTION, PLACE, PASSAGE, SCALE = 40, 48, 80, 40
 PASSAGES, QUESTIONS, HARDEST = 3, 12, 10
-RATE, WITHOUT_ANSWER = 8e-4, 0.3
+RATE, WITHOUT_ANSWER = 6e-4, 0.3
+# a wrong passage that was not read yet is taken to have this logit, and so much less for each that a node ranks before it
+UNREAD, BEHIND = 0.5, 0.5
+# a wrong passage above this logit is preferred no further: it may well be right, and whoever wrote the question overlooked it
+SUSPECT = 1.5
+# with more, each would learn from weights that the others have long changed
+MOST_PROCESSORS = 4
+# how likely a question comes again at least
+AGAIN = 0.15
 TABLES = ["attention.self.query", "attention.self.key", "attention.self.value", "attention.output.dense", "intermediate.dense", "output.dense"]
 # what a word piece belongs to; 0 pads
 ASKED, SAID, MARK = 1, 2, 3
@@ -96,13 +107,19 @@ class CrossEncoder(nn.Module):
             return functional.layer_norm(x, (WIDTH,), by[0].to(NUMBERS), by[1].to(NUMBERS), 1e-12)
 
         count, length = pieces.shape
-        x = normed((self.word[pieces] + self.position[:length] + self.kind[0]).to(NUMBERS).view(-1, WIDTH), self.first_norm)
+        # a third of a batch is padding, and only attention needs it; some stays, so that there are few shapes
+        there = (parts > 0).view(-1)
+        kept = there.argsort(descending=True, stable=True)[: -(-int(there.sum()) // 64) * 64]
+        back = torch.zeros(count * length, dtype=torch.long).scatter(0, kept, torch.arange(len(kept)))
+        padding = torch.where(parts > 0, 0, -60).to(NUMBERS)[:, None, None, :]
+        x = normed((self.word[pieces] + self.position[:length] + self.kind[0]).view(-1, WIDTH)[kept].to(NUMBERS), self.first_norm)
         for (query, key, value, attended, inner, outer), after_attention, after in self.layers:
-            heads = [one(x).view(count, length, HEADS, -1).transpose(1, 2) for one in (query, key, value)]
-            seen = functional.scaled_dot_product_attention(*heads, attn_mask=(parts > 0)[:, None, None, :])
-            x = normed(x + attended(seen.transpose(1, 2).reshape(-1, WIDTH)), after_attention)
+            queries, keys, values = (one(x).index_select(0, back).view(count, length, HEADS, -1).transpose(1, 2) for one in (query, key, value))
+            # PyTorch's own attention takes four times as long for bfloat16 on processors of AMD
+            seen = ((queries * (WIDTH / HEADS) ** -0.5) @ keys.transpose(2, 3) + padding).softmax(3) @ values
+            x = normed(x + attended(seen.transpose(1, 2).reshape(-1, WIDTH).index_select(0, kept)), after_attention)
             x = normed(x + outer(functional.gelu(inner(x))), after)
-        return x.view(count, length, WIDTH).float()
+        return x.float().index_select(0, back).view(count, length, WIDTH)
 
     def forward(self, pieces, parts):
         x = self.read(pieces, parts)
@@ -140,38 +157,60 @@ def found_lessons(path):
         yield lesson["question"], *([one for one, right in zip(lesson["passages"], lesson["right"]) if right == wanted] for wanted in (True, False))
 
 
-def again_and_again(path):
-    lessons = [one for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES]
+class Lesson:
+    """A question, and the logit that each of its passages had when the model last read it."""
+
+    def __init__(self, question, right, wrong):
+        self.question, self.right, self.wrong = question, right, wrong[:HARDEST]
+        self.logits = {one: 0 for one in right} | {one: UNREAD - BEHIND * place for place, one in enumerate(self.wrong)}
+
+    def passages(self):
+        """One that answers, where there is one, and then wrong ones."""
+        # drawn by the softmax of their logits (the Gumbel trick)
+        wrong = sorted(self.wrong, key=lambda one: math.log(random.expovariate(1)) - min(SUSPECT, self.logits[one]))
+        return (([random.choice(self.right)] if self.right else []) + wrong)[:PASSAGES]
+
+    def doubt(self):
+        """How likely the model chooses wrongly, as far as is known."""
+        wrong = sum(math.exp(self.logits[one]) for one in self.wrong)
+        right = math.exp(statistics.mean(self.logits[one] for one in self.right)) if self.right else 0
+        return (wrong + 1) / (right + wrong + 1) if self.right else wrong / (wrong + 1)
+
+
+def again_and_again(path, part):
+    lessons = [Lesson(*one) for one in (found_lessons if path.endswith(".jsonl") else paragraph_lessons)(path) if len(one[2]) >= PASSAGES][part]
     if not lessons:
         sys.exit(f"{path} has no question with {PASSAGES} wrong passages")
     while True:
         random.shuffle(lessons)
-        yield from lessons
+        yield from (one for one in lessons if random.random() < AGAIN + 2 * one.doubt())
 
 
 class Lessons:
-    def __init__(self, tokenizer, given):
+    def __init__(self, tokenizer, given, part=slice(None)):
         self.shares = [float(one.partition(":")[0]) for one in given]
-        self.sources = [again_and_again(one.partition(":")[2]) for one in given]
+        self.sources = [again_and_again(one.partition(":")[2], part) for one in given]
         self.tokenizer = Tokenizer.from_file(tokenizer)
         self.tokenizer.no_truncation()
         self.tokenizer.no_padding()
         self.begin, self.end = ((self.tokenizer.token_to_id(mark), MARK) for mark in ("[CLS]", "[SEP]"))
 
+    @functools.cache
+    def ids(self, text):
+        return self.tokenizer.encode(text, add_special_tokens=False).ids
+
     def pieces(self, text, most, part):
-        return [(piece, part) for piece in self.tokenizer.encode(text, add_special_tokens=False).ids[:most]]
+        return [(piece, part) for piece in self.ids(text)[:most]]
 
     def pair(self, question, passage):
         place, _, said = passage.rpartition("\n")
         return [self.begin, *self.pieces(question, QUESTION, ASKED), self.end, *self.pieces(place, PLACE, SAID), self.end, *self.pieces(said, PASSAGE, SAID), self.end]
 
     def group(self):
-        """Some passages for a question, and whether the first answers it."""
-        question, right, wrong = next(random.choices(self.sources, self.shares)[0])
-        # what a node ranks high and is wrong teaches most
-        wrong = [one for _, one in sorted((random.random() * (1 + place), one) for place, one in enumerate(wrong[:HARDEST]))]
-        passages = ([random.choice(right)] if right else []) + wrong
-        return [self.pair(question, one) for one in passages[:PASSAGES]], bool(right)
+        """Some passages for a question as the model reads them, the lesson, and the passages as it has them."""
+        lesson = next(random.choices(self.sources, self.shares)[0])
+        passages = lesson.passages()
+        return [self.pair(lesson.question, one) for one in passages], lesson, passages
 
     def batches(self):
         while True:
@@ -195,35 +234,55 @@ def loss_of(logits, answered):
     return (among_all + WITHOUT_ANSWER * answered * choices[:, 1:].logsumexp(1)).mean()
 
 
-def main(model, tokenizer, adapter, minutes, *given):
-    random.seed(1)
-    torch.manual_seed(1)
-    reader, lessons = CrossEncoder(model), Lessons(tokenizer, given)
+def learn(reader, lessons, minutes, seed):
+    random.seed(seed)
     parameters = list(reader.learned.values())
-    with torch.no_grad():
-        if "START" in os.environ:
-            for name, values in load_file(os.environ["START"]).items():
-                reader.learned[name].copy_(values)
-        else:
-            reader.bias -= statistics.median(reader(*tensors(lessons.group()[0])).max().item() for _ in range(50))
     optimizer = torch.optim.AdamW(parameters, weight_decay=0.01, fused=True)
     start, losses = time.time(), []
     for groups in lessons.batches():
-        done = (time.time() - start) / (60 * float(minutes))
+        done = (time.time() - start) / (60 * minutes)
         if done >= 1:
             break
         optimizer.param_groups[0]["lr"] = RATE * min(1, (len(losses) + 1) / 30) * (1 - done)
-        logits = reader(*tensors([pair for group in groups for pair in group[0]]))
-        loss = loss_of(logits.view(-1, PASSAGES), torch.tensor([answered for _, answered in groups]))
+        logits = reader(*tensors([pair for group in groups for pair in group[0]])).view(-1, PASSAGES)
+        for (_, lesson, passages), read in zip(groups, logits.tolist()):
+            lesson.logits.update(zip(passages, read))
+        loss = loss_of(logits, torch.tensor([bool(lesson.right) for _, lesson, _ in groups]))
         loss.backward()
         nn.utils.clip_grad_norm_(parameters, 1.0)
         optimizer.step()
         optimizer.zero_grad()
         losses.append(loss.item())
-        if len(losses) % 100 == 0:
-            print(f"{done:4.0%}: {len(losses) * QUESTIONS} questions, loss {statistics.mean(losses[-100:]):.3f}", flush=True)
+        if len(losses) % 200 == 0:
+            print(f"{done:4.0%}: {len(losses) * QUESTIONS} questions on processor {seed}, loss {statistics.mean(losses[-200:]):.3f}", flush=True)
+
+
+def main(model, tokenizer, adapter, minutes, *given):
+    random.seed(1)
+    torch.manual_seed(1)
+    torch.set_num_threads(1)
+    reader = CrossEncoder(model)
+    with torch.no_grad():
+        if "START" in os.environ:
+            for name, values in load_file(os.environ["START"]).items():
+                reader.learned[name].copy_(values)
+        else:
+            lessons = Lessons(tokenizer, given)
+            reader.bias -= statistics.median(reader(*tensors(lessons.group()[0])).max().item() for _ in range(50))
+    # each processor learns from its own part of the questions, and all change the same weights (Hogwild, Niu et al. 2011)
+    for one in reader.learned.values():
+        one.share_memory_()
+    count = min(MOST_PROCESSORS, len(os.sched_getaffinity(0)))
+    fork = multiprocessing.get_context("fork")
+    learners = [fork.Process(target=learn, args=(reader, Lessons(tokenizer, given, slice(at, None, count)), float(minutes), at)) for at in range(count)]
+    for one in learners:
+        one.start()
+    for one in learners:
+        while one.is_alive():
+            one.join(60)
             reader.save(adapter)
-    reader.save(adapter)
+    if any(one.exitcode for one in learners):
+        sys.exit(f"a process that learned has failed; {adapter} has what was learned until the end")
 
 
 if __name__ == "__main__":
