@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Plain text into passages: a paragraph each, parted by blank lines, under the headings that plain text has: {@code == Economy ==} of a
@@ -33,11 +34,6 @@ final class PlainPassages {
 
     /** Words between two short rules: {@code ---- Anna ----}. */
     private static final Pattern FRAMED = Pattern.compile("([-*_~#=])\\1++ ++(\\p{L}[^|]*?) ++\\1{2,}+");
-
-    /** The first line of a manual page has its name at both ends; a long name is partly overwritten by what stands in between. */
-    private static final Pattern MANUAL = Pattern.compile(
-            "(?:(?<whole>[\\w.:+@-]{1,60}\\(\\d\\w{0,6}\\))(?=\\s{2,}.*\\k<whole>\\s*$)|(?<cut>[\\p{Lu}\\d_.:+@-]{20})).{1,1000}?"
-                    + "(?<name>\\k<whole>|\\k<cut>[\\w.:+@-]{0,40}\\(\\d\\w{0,6}\\))\\s*");
 
     private static final Pattern CAPITALS = Pattern.compile("[\\p{Lu}][\\p{Lu}\\d /&,-]{2,60}");
     /** A word that the end of a line cuts in two, by a hyphen that is nothing else. */
@@ -86,7 +82,8 @@ final class PlainPassages {
 
     private PlainPassages(String uri, List<String> lines, boolean restructured) {
         this.uri = uri;
-        this.manual = lines.stream().anyMatch(line -> MANUAL.matcher(line).matches());
+        this.manual = IntStream.range(0, lines.size())
+                .anyMatch(at -> ManualTitle.at(lines, at).isPresent());
         this.restructured = restructured;
         this.hasTerms = manual || restructured;
         this.lines = new ArrayList<>(
@@ -472,7 +469,7 @@ final class PlainPassages {
     /** The index behind the heading that starts at {@code at}; {@code at} when none does. */
     private int headingAt(int at) {
         String line = lines.get(at);
-        if (manual && MANUAL.matcher(line).matches()) return at + 1;
+        if (manual && ManualTitle.at(lines, at).isPresent()) return at + 1;
         if (line.isBlank() || line.length() > LONGEST_HEADING) return at;
         boolean outside = indent(line) <= margin;
         if (outside && (WIKI.matcher(line.strip()).matches() || isFramed(line.strip()))) return at + 1;
@@ -497,9 +494,9 @@ final class PlainPassages {
     private void read(int at) {
         String line = lines.get(at).strip();
         Matcher wiki = WIKI.matcher(line);
-        Matcher title = MANUAL.matcher(line);
+        Optional<String> title = ManualTitle.at(lines, at);
         if (wiki.matches()) heading(wiki.group(1).length() - 1, wiki.group(2));
-        else if (title.matches()) heading(0, title.group("name"));
+        else if (title.isPresent()) heading(0, title.get());
         else if (isFramed(line)) heading(LEVELS - 1, FRAMED.matcher(line).replaceFirst("$2"));
         else if (underlined(at)) heading(level(lines.get(at + 1).strip().charAt(0)), line);
         else heading(indent(lines.get(at)) == 0 ? 1 : 2, line);

@@ -12,6 +12,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Indentation in manual pages and reStructuredText: it explains a term far more often than it sets code apart. */
 class IndentedTextTest {
@@ -244,6 +246,28 @@ class IndentedTextTest {
                 """))
                 .containsExactly(
                         "LANTERN-WICK-TRIMMER.SERVICE(8)/NAME | lantern-wick-trimmer.service - nightly lantern upkeep.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "LAMP TRIM(1)            lamp trim            LAMP TRIM(1)|LAMP TRIM(1)",
+                "lamp-trim(1)()                             lamp-trim(1)()|lamp-trim(1)",
+                "LAMP()                                             LAMP()|LAMP",
+                "lamp(1)\tkeeps the wicks of lanterns short\tlamp(1)|lamp(1)",
+                "lamp(1)keeps the wicks of all lanterns in the houslamp(1)|lamp(1)",
+                "lamp_set_wick_length(1General Comlamp_set_wick_length(1)|lamp_set_wick_length(1)"
+            })
+    void aPageIsKnownByAnOddTitleBeforeItsName(String title, String name) {
+        assertThat(placed("a.txt", title + "\n\nNAME\n       lamp - nightly lantern upkeep\n"))
+                .containsExactly(name + "/NAME | lamp - nightly lantern upkeep.");
+    }
+
+    @Test
+    void aLineOfCodeThatEndsAsItBeginsIsNoTitleOfAManual() {
+        assertThat(placed("a.txt", "trim() calls wick.trim()\n\nNOTES\n\nThe lamp burns all night.\n"))
+                .noneMatch(one -> one.startsWith("trim"));
     }
 
     @Test
