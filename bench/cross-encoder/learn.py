@@ -236,6 +236,8 @@ def loss_of(logits, answered):
 
 def learn(reader, lessons, minutes, seed):
     random.seed(seed)
+    # a process that was forked takes all processors again
+    torch.set_num_threads(1)
     parameters = list(reader.learned.values())
     optimizer = torch.optim.AdamW(parameters, weight_decay=0.01, fused=True)
     start, losses = time.time(), []
