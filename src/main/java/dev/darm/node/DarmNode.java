@@ -122,7 +122,7 @@ public final class DarmNode {
                 self.httpAddress());
         CompletableFuture<Done> ended = ended().toCompletableFuture();
         CompletableFuture<Object> leaving = CompletableFuture.anyOf(way.leaves(), ended);
-        HeapKeeper heap = new HeapKeeper();
+        HeapKeeper heap = new HeapKeeper(() -> FrameBuffers.renew(system));
         tellWhenReady(leaving, heap);
         while (!isDone(leaving)) heap.look();
         try {

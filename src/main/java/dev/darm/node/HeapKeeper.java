@@ -35,9 +35,15 @@ final class HeapKeeper {
             .filter(pool -> pool.getType() == MemoryType.HEAP && pool.getName().equals("Tenured Gen"))
             .findFirst();
 
+    private final Runnable atRest;
     private long made;
     private long worked;
     private int quietLooks;
+
+    /** @param atRest lets go of what only work needs, before the collection of a node that has come to rest */
+    HeapKeeper(Runnable atRest) {
+        this.atRest = atRest;
+    }
 
     /** Collects when it is time; called every second, or less often. */
     void look() {
@@ -48,7 +54,9 @@ final class HeapKeeper {
                 ? threads.getTotalThreadAllocatedBytes()
                 : 0;
         long used = old.get().getUsage().getUsed();
-        if (cameToRest(all, left) && isWorthAPause(used, left) || isMuch(used, left)) System.gc();
+        boolean rests = cameToRest(all, left) && isWorthAPause(used, left);
+        if (rests) atRest.run();
+        if (rests || isMuch(used, left)) System.gc();
     }
 
     /** Whether a node at rest gains enough by a collection. Questions leave hardly anything among the old objects, and one of 600 MB stops the node for seconds. */

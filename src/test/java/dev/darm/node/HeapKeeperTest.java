@@ -20,7 +20,7 @@ class HeapKeeperTest {
 
     /** The looks after which it collects, where a node that keeps 40 MiB makes so many MiB from each to the next. */
     private static List<Integer> collections(int... made) {
-        HeapKeeper keeper = new HeapKeeper();
+        HeapKeeper keeper = new HeapKeeper(() -> {});
         List<Integer> looks = new ArrayList<>();
         long all = 0;
         for (int look = 0; look < made.length; look++) {
