@@ -282,9 +282,11 @@ def main(model, tokenizer, adapter, minutes, *given):
     for one in learners:
         while one.is_alive():
             one.join(60)
-            reader.save(adapter)
+            reader.save(adapter + ".part")
     if any(one.exitcode for one in learners):
-        sys.exit(f"a process that learned has failed; {adapter} has what was learned until the end")
+        sys.exit(f"a process that learned has failed; {adapter} is as it was, and {adapter}.part has what was learned")
+    reader.save(adapter + ".part")
+    os.replace(adapter + ".part", adapter)
 
 
 if __name__ == "__main__":

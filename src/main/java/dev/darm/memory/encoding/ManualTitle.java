@@ -11,11 +11,11 @@ final class ManualTitle {
 
     /** A long name is partly overwritten by what stands in between. */
     private static final Pattern USUAL = Pattern.compile(
-            "(?:(?<whole>[\\w.:+@-]{1,60}\\(\\d\\w{0,6}\\))(?=\\s{2,}.*\\k<whole>\\s*$)|(?<cut>[\\p{Lu}\\d_.:+@-]{20})).{1,1000}?"
+            "(?:(?<whole>[\\w.:+@-]{1,60}\\(\\d\\w{0,6}\\))(?=\\s{2,}+.*\\k<whole>\\s*$)|(?<cut>[\\p{Lu}\\d_.:+@-]{20})).{1,1000}?"
                     + "(?<name>\\k<whole>|\\k<cut>[\\w.:+@-]{0,40}\\(\\d\\w{0,6}\\))\\s*");
 
-    /** Its end where the first heading vouches for the line: some generators leave the section out. */
-    private static final Pattern ANY = Pattern.compile("\\S.{0,300}\\((?:\\d\\w{0,6})?\\)");
+    /** A first line for which the first heading vouches: some generators leave the section out. */
+    private static final Pattern ANY = Pattern.compile("\\S.{0,300}\\((?:\\d\\p{L}{0,6})?\\)");
 
     /** Characters that both ends have in common at least. */
     private static final int SHORTEST = 3;
@@ -27,7 +27,8 @@ final class ManualTitle {
         Matcher usual = USUAL.matcher(lines.get(at));
         if (usual.matches()) return Optional.of(usual.group("name"));
         String line = lines.get(at).stripTrailing();
-        if (!line.endsWith(")") || !ANY.matcher(line).matches()) return Optional.empty();
+        if (!line.endsWith(")") || !ANY.matcher(line).matches() || BlockMarks.behindBlank(lines, 0) != at)
+            return Optional.empty();
         int next = BlockMarks.behindBlank(lines, at + 1);
         return next < lines.size() && lines.get(next).stripTrailing().equals("NAME")
                 ? repeated(line).map(name -> name.replace("()", ""))

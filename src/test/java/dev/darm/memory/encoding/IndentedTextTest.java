@@ -14,6 +14,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Indentation in manual pages and reStructuredText: it explains a term far more often than it sets code apart. */
 class IndentedTextTest {
@@ -264,10 +265,16 @@ class IndentedTextTest {
                 .containsExactly(name + "/NAME | lamp - nightly lantern upkeep.");
     }
 
-    @Test
-    void aLineOfCodeThatEndsAsItBeginsIsNoTitleOfAManual() {
-        assertThat(placed("a.txt", "trim() calls wick.trim()\n\nNOTES\n\nThe lamp burns all night.\n"))
-                .noneMatch(one -> one.startsWith("trim"));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "trim() calls wick.trim()\n\nNOTES",
+                "The rules of The Lantern Club (2024)\n\nNAME",
+                "Members\n\nThe form of The Lantern Club (2)\n\nNAME"
+            })
+    void otherLinesThatEndAsTheyBeginAreNoTitleOfAManual(String top) {
+        assertThat(placed("a.txt", top + "\n\nThe lamp burns all night.\n"))
+                .noneMatch(one -> one.contains(")/N"));
     }
 
     @Test
