@@ -157,11 +157,16 @@ final class RemedyDoubts {
 
     /** A yes or a no does not show what it is for. */
     private boolean saysYesToSomethingElse() {
-        return Fit.asksYesOrNo(question.text())
-                && (place.headings().stream().anyMatch(Fit::asksYesOrNo)
-                        || RemedyWording.YES_OR_NO.isIn(RemedyWording.ownWords(claim)))
-                && !lacking.isEmpty()
-                && !Fit.isVouchedFor(claim);
+        if (!Fit.asksYesOrNo(question.text()) || lacking.isEmpty()) return false;
+        boolean bare = RemedyWording.YES_OR_NO.isIn(RemedyWording.ownWords(claim));
+        // the reranker takes carrots for chocolate where all else is alike
+        if (bare && place.title().filter(this::asksForMore).isPresent()) return true;
+        return (bare || place.headings().stream().anyMatch(Fit::asksYesOrNo)) && !Fit.isVouchedFor(claim);
+    }
+
+    /** Whether {@code heading} is a question with a word that the one asked has not. */
+    private boolean asksForMore(String heading) {
+        return Fit.asksYesOrNo(heading) && !question.words().keySet().containsAll(Terms.informative(heading));
     }
 
     /** Then a later cure may have replaced an earlier one. */

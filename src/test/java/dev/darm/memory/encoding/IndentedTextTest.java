@@ -273,8 +273,7 @@ class IndentedTextTest {
                 "Members\n\nThe form of The Lantern Club (2)\n\nNAME"
             })
     void otherLinesThatEndAsTheyBeginAreNoTitleOfAManual(String top) {
-        assertThat(placed("a.txt", top + "\n\nThe lamp burns all night.\n"))
-                .noneMatch(one -> one.contains(")/N"));
+        assertThat(placed("a.txt", top + "\n\nThe lamp burns all night.\n")).noneMatch(one -> one.contains(")/N"));
     }
 
     @Test
