@@ -89,8 +89,12 @@ final class RemedyDoubts {
     }
 
     private boolean isAllAsked(String heading) {
-        List<String> terms = Terms.informative(heading);
-        return terms.size() > 1 && question.words().keySet().containsAll(terms);
+        return Terms.informative(heading).size() > 1 && isAsked(heading);
+    }
+
+    /** Whether the question has every informative word of {@code text}. */
+    private boolean isAsked(String text) {
+        return question.words().keySet().containsAll(Terms.informative(text));
     }
 
     /** "Too high" for "too low", in any order of the words. */
@@ -134,7 +138,7 @@ final class RemedyDoubts {
         Set<String> placed = new HashSet<>(claim.terms());
         placed.addAll(Subject.terms(place.uri()));
         for (int at = 0; at < named.size(); at++) {
-            if (question.words().keySet().containsAll(Terms.informative(named.get(at)))) continue;
+            if (isAsked(named.get(at))) continue;
             for (int own = 0; own < asked.size(); own++) {
                 int before = equalAtTheStart(
                         named.subList(0, at).reversed(), asked.subList(0, own).reversed());
@@ -166,7 +170,7 @@ final class RemedyDoubts {
 
     /** Whether {@code heading} is a question with a word that the one asked has not. */
     private boolean asksForMore(String heading) {
-        return Fit.asksYesOrNo(heading) && !question.words().keySet().containsAll(Terms.informative(heading));
+        return Fit.asksYesOrNo(heading) && !isAsked(heading);
     }
 
     /** Then a later cure may have replaced an earlier one. */

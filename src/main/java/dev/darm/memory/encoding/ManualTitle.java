@@ -27,12 +27,18 @@ final class ManualTitle {
         Matcher usual = USUAL.matcher(lines.get(at));
         if (usual.matches()) return Optional.of(usual.group("name"));
         String line = lines.get(at).stripTrailing();
-        if (!line.endsWith(")") || !ANY.matcher(line).matches() || BlockMarks.behindBlank(lines, 0) != at)
-            return Optional.empty();
+        if (!line.endsWith(")") || !ANY.matcher(line).matches() || !isFirst(lines, at)) return Optional.empty();
         int next = BlockMarks.behindBlank(lines, at + 1);
         return next < lines.size() && lines.get(next).stripTrailing().equals("NAME")
                 ? repeated(line).map(name -> name.replace("()", ""))
                 : Optional.empty();
+    }
+
+    /** Looks backwards, for it is asked of many lines, and a file may begin with many empty ones. */
+    private static boolean isFirst(List<String> lines, int at) {
+        int before = at - 1;
+        while (before >= 0 && lines.get(before).isBlank()) before--;
+        return before < 0;
     }
 
     /** The end of {@code line} that is most like its beginning: the name may have spaces, and none may stand around it. */
