@@ -107,7 +107,7 @@ class CrossEncoder(nn.Module):
             return functional.layer_norm(x, (WIDTH,), by[0].to(NUMBERS), by[1].to(NUMBERS), 1e-12)
 
         count, length = pieces.shape
-        # a third of a batch is padding, and only attention needs it; some stays, so that there are few shapes
+        # much of a batch is padding, and only attention needs it; some stays, so that there are few shapes
         there = (parts > 0).view(-1)
         kept = there.argsort(descending=True, stable=True)[: -(-int(there.sum()) // 64) * 64]
         back = torch.zeros(count * length, dtype=torch.long).scatter(0, kept, torch.arange(len(kept)))
@@ -173,8 +173,10 @@ class Lesson:
     def doubt(self):
         """How likely the model chooses wrongly, as far as is known."""
         wrong = sum(math.exp(self.logits[one]) for one in self.wrong)
-        right = math.exp(statistics.mean(self.logits[one] for one in self.right)) if self.right else 0
-        return (wrong + 1) / (right + wrong + 1) if self.right else wrong / (wrong + 1)
+        if not self.right:
+            return wrong / (wrong + 1)
+        right = math.exp(statistics.mean(self.logits[one] for one in self.right))
+        return (wrong + 1) / (right + wrong + 1)
 
 
 def again_and_again(path, part):
