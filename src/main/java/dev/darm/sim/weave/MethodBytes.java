@@ -23,7 +23,7 @@ final class MethodBytes {
             if (!opcode.isWide()) LENGTHS[opcode.bytecode()] = Math.max(0, opcode.sizeIfFixed());
     }
 
-    private static final int TABLE_SWITCH = 0xAA;
+    static final int TABLE_SWITCH = 0xAA;
     private static final int LOOKUP_SWITCH = 0xAB;
     private static final int IINC = 0x84;
 
@@ -73,7 +73,7 @@ final class MethodBytes {
     private static int length(byte[] bytes, int start, int at) {
         int opcode = bytes[at] & 0xFF;
         if (LENGTHS[opcode] > 0) return LENGTHS[opcode];
-        int numbers = at + 4 - (at - start) % 4;
+        int numbers = numbers(start, at);
         return switch (opcode) {
             case TABLE_SWITCH -> numbers - at + 12 + 4 * (u4(bytes, numbers + 8) - u4(bytes, numbers + 4) + 1);
             case LOOKUP_SWITCH -> numbers - at + 8 + 8 * u4(bytes, numbers + 4);
@@ -82,7 +82,12 @@ final class MethodBytes {
         };
     }
 
-    private static int u4(byte[] bytes, int at) {
+    /** Where the numbers of the switch at {@code at} begin, in code that begins at {@code start}. */
+    static int numbers(int start, int at) {
+        return at + 4 - (at - start) % 4;
+    }
+
+    static int u4(byte[] bytes, int at) {
         return (bytes[at] & 0xFF) << 24
                 | (bytes[at + 1] & 0xFF) << 16
                 | (bytes[at + 2] & 0xFF) << 8

@@ -170,6 +170,7 @@ final class Weaver implements ClassFileTransformer {
             boolean application = origin == Origin.APPLICATION;
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
             byte[] redirected = calls.redirect(Renaming.of(bytes));
+            if (HighestCases.any(new ConstantPool(redirected))) redirected = HighestCases.weave(redirected);
             if (foreign)
                 redirected =
                         ReadJournals.weave(CLASS_FILE, OwnInitialisers.weave(CLASS_FILE, loader, name, redirected));
