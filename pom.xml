@@ -279,6 +279,55 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- before the next, which goes on with its jar in the same phase -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${darm.packed}</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <extraJars><extraJar>${project.build.directory}/picocli.jar</extraJar></extraJars>
+              <artifactSet><excludes><exclude>info.picocli:picocli</exclude></excludes></artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/*.SF</exclude>
+                    <exclude>META-INF/*.DSA</exclude>
+                    <exclude>META-INF/*.RSA</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/versions/*/module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>reference.conf</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>version.conf</resource></transformer>
+                <!-- what the libraries ask to be passed on -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/NOTICE</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/NOTICE.txt</resource></transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <mainClass>dev.darm.cli.Darm</mainClass>
+                  <manifestEntries>
+                    <Multi-Release>true</Multi-Release>
+                    <Add-Opens>java.base/sun.nio.ch java.base/java.nio java.base/jdk.internal.misc</Add-Opens>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <Implementation-Version>${project.version}</Implementation-Version>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- A run replays on the commit that recorded it, so the jar knows its own. Git is asked itself: plugins that read
              its files take the wrong commit in a worktree. Without git the property stays unset, and the commit unknown. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -360,6 +409,21 @@
                   <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -XX:TieredStopAtLevel=1 scripts/NewerClasses.java &quot;$0&quot; &quot;$1&quot;"/>
                   <arg value="${info.picocli:picocli:jar}"/>
                   <arg value="${project.build.directory}/picocli.jar"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Akka and Scala without what only debuggers and compilers read: a node takes less memory -->
+            <id>lean-classes</id>
+            <phase>package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <exec executable="bash" dir="${project.basedir}" failonerror="true">
+                  <arg value="-c"/>
+                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m scripts/LeanClasses.java &quot;$0&quot;"/>
+                  <arg value="${darm.packed}"/>
                 </exec>
               </target>
             </configuration>
@@ -559,54 +623,6 @@
             <configuration>
               <file>${project.build.directory}/darm-sim-pekko.jar</file>
               <pomFile>${project.build.directory}/simulator/pom-pekko.xml</pomFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals><goal>shade</goal></goals>
-            <configuration>
-              <outputFile>${darm.packed}</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <extraJars><extraJar>${project.build.directory}/picocli.jar</extraJar></extraJars>
-              <artifactSet><excludes><exclude>info.picocli:picocli</exclude></excludes></artifactSet>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>reference.conf</resource></transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>version.conf</resource></transformer>
-                <!-- what the libraries ask to be passed on -->
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/NOTICE</resource></transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer"><resource>META-INF/NOTICE.txt</resource></transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.darm.cli.Darm</mainClass>
-                  <manifestEntries>
-                    <Multi-Release>true</Multi-Release>
-                    <Add-Opens>java.base/sun.nio.ch java.base/java.nio java.base/jdk.internal.misc</Add-Opens>
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
             </configuration>
           </execution>
         </executions>
