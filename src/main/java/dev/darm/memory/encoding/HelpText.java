@@ -57,6 +57,36 @@ final class HelpText {
         return entries.size() < FEWEST ? List.of() : entries;
     }
 
+    /** Puts fences in the place of the blank lines around such a list that is code by its indentation alone, in Markdown from the index {@code from} on. */
+    static void fence(List<String> lines, int from) {
+        String fence = "";
+        for (int at = from; at + 2 < lines.size(); at++) {
+            String line = lines.get(at);
+            fence = BlockMarks.fenceBehind(line, fence);
+            // below an item it is a part of that
+            boolean before = !line.isBlank() && BlockMarks.indent(line) == 0 && BlockMarks.listMark(line) == 0;
+            if (!fence.isEmpty() || !before || !lines.get(at + 1).isBlank()) continue;
+            int end = behindIndented(lines, at + 2);
+            if (end == lines.size()
+                    || !lines.get(end).isBlank()
+                    || entries(lines, at + 1, end).isEmpty()) continue;
+            lines.set(at + 1, "```");
+            for (int code = at + 2; code < end; code++)
+                lines.set(code, BlockMarks.outdented(lines.get(code), MarkdownPassages.INSET));
+            lines.set(end, "```");
+        }
+    }
+
+    private static int behindIndented(List<String> lines, int from) {
+        int end = from;
+        for (int at = from; at < lines.size(); at++) {
+            if (lines.get(at).isBlank()) continue;
+            if (BlockMarks.indent(lines.get(at)) < MarkdownPassages.INSET) break;
+            end = at + 1;
+        }
+        return end;
+    }
+
     /** {@code text} as a sentence. */
     static String closed(String text) {
         return Assertion.closed(text) ? text : text.replaceFirst("[:;,]$", "") + ".";

@@ -10,6 +10,7 @@ final class MarkdownMends {
     /** Changes those of {@code lines} from the index {@code from} on. */
     static void apply(List<String> lines, int from) {
         TableMends.apply(lines, from);
+        HelpText.fence(lines, from);
         CaptionsBelow.lift(lines, from);
         IndentedNotes.mark(lines, from);
         CrampedItems.part(lines, from);

@@ -369,7 +369,14 @@ final class PlainPassages {
         } else if (code > next && ClaimExtractor.isForAShell("", written.getFirst()))
             Commands.of(written).ifPresent(commands -> add("```sh\n" + commands + "\n```", from));
         if (code > next) add(" ".repeat(CODE_INDENT), next, code);
+        if (literal) HelpText.entries(lines, next - 1, code).forEach(this::option);
         return code;
+    }
+
+    private void option(HelpText.Entry option) {
+        terms.add(new Definition(option.heading(), 0, 0, List.of()));
+        add(option.term() + ": " + option.does(), option.at());
+        terms.removeLast();
     }
 
     /** The index behind the items that start at {@code from}, as far as they fit a short list. */

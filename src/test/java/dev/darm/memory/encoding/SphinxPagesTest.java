@@ -58,6 +58,39 @@ class SphinxPagesTest {
                         List.of("Filling", title.lines().findFirst().orElseThrow())));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            lamp.rst | ::
+            lamp.rst | .. code-block:: text
+            lamp.md  | It has these options.
+            """)
+    void theHelpOfAProgramIsReadWhereItIsIndented(String name, String before) {
+        String page = """
+                Usage
+                -----
+
+                %s
+
+                    usage: lamp [-h] [--dim] [--off]
+                                [--wick LENGTH]
+
+                    optional arguments:
+                      -h, --help      show this help
+                      --dim           Lower the flame
+                      --off           Put the lamp out
+                      --wick LENGTH   Trim the wick to so many
+                                      millimetres
+
+                The lamp burns paraffin.
+                """.formatted(before);
+
+        assertThat(ReadClaims.texts(name, page))
+                .contains(
+                        "--dim: Lower the flame.",
+                        "--wick LENGTH: Trim the wick to so many millimetres.",
+                        "The lamp burns paraffin.");
+    }
+
     @Test
     void tildesBelowATitleOpenNoCode() {
         assertThat(texts("""
