@@ -54,6 +54,14 @@ answering() {
     "dev.darm.agent.$main" "$@" 2> >(grep -v -e WARNING: -e VectorizationProvider >&2)
 }
 
+# Has the reranker's model learn the adapter $1, for $2 minutes, from the lessons that follow.
+learning() {
+  local model=target/encoder/e5-small-v2-q
+  # memory that was freed, and the code for each shape of a batch, are used again
+  MALLOC_MMAP_THRESHOLD_=1000000000 MALLOC_TRIM_THRESHOLD_=2000000000 ONEDNN_PRIMITIVE_CACHE_CAPACITY=8192 LRU_CACHE_CAPACITY=8192 TOKENIZERS_PARALLELISM=false \
+    "${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" "$@"
+}
+
 # Runs a main of the tests that has actors, whose system is that of the tests.
 acting() {
   [ target/bench-libraries -nt pom.xml ] || { mvn -B -q dependency:build-classpath -Dmdep.outputFile=target/bench-libraries >&2 && touch target/bench-libraries; }

@@ -24,8 +24,5 @@ answering 4g CrossEncoderLessons "$lessons/asked.jsonl" "${arguments[0]}"/guides
 answering 4g CrossEncoderLessons "$lessons/notes.jsonl" bench/questions/notes/*-[1235].txt bench/questions/notes/{study,work}-4.txt
 answering 4g CrossEncoderLessons "$lessons/rows.jsonl" "${arguments[0]}"/tables-{1..3} "${arguments[0]}"/records-{1,2}
 answering 4g CrossEncoderLessons "$lessons/everyday.jsonl" "${arguments[0]}"/{minutes,readmes,rules,wikis}-{1,2} "${arguments[0]}"/talk-1
-model=target/encoder/e5-small-v2-q
-# memory that was freed, and the code for each shape of a batch, are used again
-export MALLOC_MMAP_THRESHOLD_=1000000000 MALLOC_TRIM_THRESHOLD_=2000000000 ONEDNN_PRIMITIVE_CACHE_CAPACITY=8192 LRU_CACHE_CAPACITY=8192 TOKENIZERS_PARALLELISM=false
-"${PYTHON:-python3}" bench/cross-encoder/learn.py "$model.onnx" "$model-tokenizer.json" src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
+learning src/main/resources/dev/darm/cli/encoder/cross-encoder.safetensors "${MINUTES:-60}" \
   "64:$lessons/choices.jsonl" "5:$lessons/guides.jsonl" "6:$lessons/asked.jsonl" "2:$lessons/documents.jsonl" "10:$lessons/notes.jsonl" "3:$lessons/rows.jsonl" "4:$lessons/everyday.jsonl" "${more[@]}"

@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Portion;
+import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Trouble;
 import java.time.LocalDate;
 import java.util.List;
@@ -61,14 +62,34 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
     private Optional<Portion> answersToRead(Optional<Portion> read, boolean forModel) {
         if (read.isPresent()) {
             // what is still unread got no answer from the reranker
-            boolean done = read.get() != Portion.Answers.BEST || found.unread() || isPlain();
-            return done ? Optional.empty() : Optional.of(Portion.Answers.ALL);
+            if (found.unread() || read.get() instanceof Portion.Few) return Optional.empty();
+            if (read.get() == Portion.Answers.BEST)
+                return isPlain() ? Optional.empty() : Optional.of(Portion.Answers.ALL);
         }
-        if (!found.unread()) return Optional.empty();
+        if (!found.unread()) return forModel ? Optional.empty() : toReadAgain();
         if (forModel || Trouble.isToldBy(found.question(timely.question()))) return Optional.of(Portion.Answers.ALL);
         return LiteralAnswer.is(direct, timely.question(), timely.found())
                 ? Optional.empty()
                 : Optional.of(Portion.Answers.BEST);
+    }
+
+    /** Remedies have a judge of their own, which goes by the first reading. */
+    private Optional<Portion> toReadAgain() {
+        if (!Clues.wereRead(timely.found().candidates())) return Optional.empty();
+        Ranker.Judgement first = judgement();
+        return Remedies.areAskedFor(question(), first)
+                ? Optional.empty()
+                : SecondReading.toRead(first).map(Portion.class::cast);
+    }
+
+    /** How the candidates answer by themselves, whatever was said before or after them. */
+    Ranker.Judgement judgement() {
+        return Ranker.shipped()
+                .judge(question(), timely.found().candidates(), timely.found().weights());
+    }
+
+    private Question question() {
+        return timely.found().question(Capitals.onlyOfNames(timely.question()));
     }
 
     /** Whether a claim that was read answers all but surely, and nothing was said before, beside or against it that should be read too. */

@@ -73,6 +73,9 @@ final class Clues {
     private static final int SHORT_QUESTION = 2;
     private static final double HALF = 0.5;
 
+    /** By the reranker. Chosen on manuals. */
+    private static final double NO_ANSWER = 0.2;
+
     /** The share of their terms that two claims have in common when they say the same. */
     private static final double ALIKE = 0.75;
 
@@ -143,11 +146,7 @@ final class Clues {
             NumberedName.of(word).ifPresent(name -> numbered.put(word, name));
         this.joined = Terms.inOnePiece(question.text());
         List<Candidate> beginning = ManualEntry.beginning(question, candidates);
-        // "X is a …" says it better, wherever it stands
-        this.entry =
-                !beginning.isEmpty() && options.isEmpty() && candidates.stream().anyMatch(one -> fit.defined(one) == 1)
-                        ? List.of()
-                        : beginning;
+        this.entry = beginning.isEmpty() || isSaidBetter(beginning, candidates) ? List.of() : beginning;
         this.weights = weights;
         this.candidates = candidates;
         this.documents =
@@ -188,6 +187,17 @@ final class Clues {
      */
     static Clues of(Question question, List<Candidate> candidates, Map<String, Double> weights) {
         return new Clues(question, candidates, weights);
+    }
+
+    /** "X is a …" says it better than the {@code beginning} of an entry, wherever it stands; and so does what the reranker is sure of in that document, where it finds no answer in the entry. Not for an option. */
+    private boolean isSaidBetter(List<Candidate> beginning, List<Candidate> all) {
+        if (!options.isEmpty()) return false;
+        String document = beginning.getFirst().sources().getFirst().uri();
+        return all.stream().anyMatch(one -> fit.defined(one) == 1)
+                || beginning.stream().allMatch(one -> one.likely().orElse(1) < NO_ANSWER)
+                        && all.stream()
+                                .anyMatch(one -> Fit.isVouchedFor(one)
+                                        && SourceRef.uris(one.sources()).contains(document));
     }
 
     private List<String> terms(String text) {

@@ -11,6 +11,7 @@ import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.knowledge.Deception;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.ManualEntry;
 import dev.darm.memory.recall.OpenTasks;
 import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Tier;
@@ -230,7 +231,7 @@ public final class Extraction {
                     shown ? judged.nearest() : List.of(),
                     judged.answers());
         }
-        if (judged.answers() < caution || !fits(question, best, judged.byTopic()))
+        if (judged.answers() < caution || !fits(question, best, judged.byTopic(), candidates))
             return unsupported(question, missing, judged);
         Revision told = ended ? now : now.beside(best);
         return new Supported(
@@ -282,9 +283,13 @@ public final class Extraction {
                                 && fit.kind(one.claim().text()) == Kinds.Finding.THERE);
     }
 
-    private static boolean fits(Question question, Candidate best, boolean byTopic) {
+    private static boolean fits(Question question, Candidate best, boolean byTopic, List<Candidate> candidates) {
         Fit fit = Fit.of(question);
-        return byTopic ? fit.states(best.claim().text()) : fit.mayAnswer(best) && vouchedFor(question, best);
+        if (byTopic) return fit.states(best.claim().text());
+        // "--level=LEVEL: The level to use" has no other word than the question, and is all that its manual says
+        return fit.mayAnswer(best) && vouchedFor(question, best)
+                || !question.options().isEmpty()
+                        && ManualEntry.beginning(question, candidates).contains(best);
     }
 
     /** A claim with no word of the question answers only where the reranker says so: a serial number is no password. */

@@ -52,8 +52,8 @@ final class Fit {
             Pattern.compile("(?i)(?:when|if|this|use|used|with|as)\\b.*", Pattern.DOTALL);
     private static final double LEAST_DONE = 0.5;
     private static final Pattern TITLE = Pattern.compile("[*_]{1,3}[^*_]{1,60}[*_]{1,3}[.:]?");
-    private static final Pattern CONSEQUENCE =
-            Pattern.compile("^\\s*what (?:happens|if)\\b|\\bif\\b.{1,80}(?:n['’]t|\\b(?:can)?not)\\b");
+    private static final Pattern CONSEQUENCE = Pattern.compile(
+            "^\\s*what (?:happens|if)\\b|\\bif\\b.{1,80}(?:n['’]t|\\b(?:can)?not|\\bno)\\b|\\bneeds?\\b.{1,80}\\bwithout\\b");
 
     private static final Pattern CAUSE_OR_CURE = Kinds.anyOf(
             "warum|wieso|weshalb|pourquoi|por qu[eé]|(?:was|que|qu[eé]) .{1,30} (?:wenn|falls|si)(?: .{1,80})? (?:nicht|kein\\p{L}*|nie|pas|jamais|no|nunca)");

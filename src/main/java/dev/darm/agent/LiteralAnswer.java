@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
 import java.util.Locale;
@@ -40,7 +41,15 @@ final class LiteralAnswer {
                     case THERE -> true;
                     case MISSING -> false;
                     // no form tells a reason, a way, or a yes from a no
-                    case ANY -> ASKS_FOR_A_THING.matcher(text).find();
+                    case ANY -> ASKS_FOR_A_THING.matcher(text).find() && isAlone(answer.candidate(), question, found);
                 };
+    }
+
+    /** Whether no other sentence of a document has all the words too: they do not tell what a setting does from what its default is. */
+    private static boolean isAlone(Candidate best, Question question, Found.Context found) {
+        return found.candidates().stream()
+                .noneMatch(one -> !one.told()
+                        && !one.claim().equals(best.claim())
+                        && one.terms().containsAll(question.terms()));
     }
 }

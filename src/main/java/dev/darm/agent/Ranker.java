@@ -99,7 +99,23 @@ final class Ranker {
             double answers,
             double near,
             double disagreement,
-            boolean byTopic) {}
+            boolean byTopic) {
+
+        /** The same with the claim of {@code second} before the others, which is given the score of the first. */
+        private Judgement ledBy(SecondReading.Verdict second) {
+            Candidate best = second.best();
+            return new Judgement(
+                    Stream.concat(
+                                    Stream.of(new Ranked(best, ranked.getFirst().score)),
+                                    ranked.stream().filter(one -> !one.candidate.equals(best)))
+                            .toList(),
+                    Stream.concat(Stream.of(best), nearest.stream()).distinct().toList(),
+                    second.answers(),
+                    Math.max(near, second.answers()),
+                    disagreement,
+                    byTopic);
+        }
+    }
 
     private static final class Shipped {
         static final Ranker RANKER = read();
@@ -169,22 +185,32 @@ final class Ranker {
             // the first answers no more likely than one of the first three does
             likely = sigmoid(Math.min(opinion.answers, opinion.near) + defines[best]);
         }
-        return new Judgement(
+        boolean plain = plain(clues, nearest) || together.isEntry(best);
+        Judgement first = new Judgement(
                 places.stream()
                         .map(place -> new Ranked(candidates.get(place), scores[place]))
                         .toList(),
                 nearest.stream().map(candidates::get).toList(),
-                together.lacksNumber(best)
-                                || together.lacksOption(best)
-                                || together.isBesideThePoint(best)
-                                || evidence != Evidence.READING && together.leavesOut(best) && !together.isEntry(best)
-                                || rejected(candidates.get(best))
+                isDoubtful(together, candidates, best)
                         ? Math.min(DOUBTFUL, likely)
-                        : plain(clues, nearest) || together.isEntry(best) ? Math.max(PLAIN, likely) : likely,
+                        : plain ? Math.max(PLAIN, likely) : likely,
                 sigmoid(opinion.near + defines[best]),
                 // an entry is not chosen by what the judges say
                 together.isEntry(best) ? 0 : deviation(judges.build().toArray()),
                 false);
+        if (plain) return first;
+        return SecondReading.of(first, one -> !isDoubtful(together, candidates, candidates.indexOf(one)))
+                .map(first::ledBy)
+                .orElse(first);
+    }
+
+    /** Whether a rule keeps the candidate at {@code place} from being a sure answer. */
+    private static boolean isDoubtful(Clues together, List<Candidate> candidates, int place) {
+        return together.lacksNumber(place)
+                || together.lacksOption(place)
+                || together.isBesideThePoint(place)
+                || together.evidence() != Evidence.READING && together.leavesOut(place) && !together.isEntry(place)
+                || rejected(candidates.get(place));
     }
 
     private static double deviation(double[] values) {

@@ -6,6 +6,7 @@ import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.NumberedThings;
+import dev.darm.memory.encoding.Options;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.SignedNames;
 import dev.darm.memory.encoding.Subject;
@@ -13,6 +14,7 @@ import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.encoding.Update;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -344,6 +346,10 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     /** Whether the question names the heading of {@code best}, and {@code other} stands elsewhere in that document: each option has a default of its own. */
     private static boolean underAnotherTerm(Question question, Candidate best, Candidate other) {
         if (!best.sources().getFirst().uri().equals(other.sources().getFirst().uri())) return false;
+        String term = Headings.innermost(other.heading());
+        if (!question.options().isEmpty()
+                && Options.is(term)
+                && Collections.disjoint(Options.in(term), question.options())) return true;
         Set<String> named = new HashSet<>(Terms.searchable(Headings.innermost(best.heading())));
         named.retainAll(question.terms());
         return !other.terms().containsAll(named);

@@ -45,6 +45,8 @@ final class AgentWithNotes implements AutoCloseable {
 
     int readingsOfAll;
 
+    int secondReadings;
+
     AgentWithNotes(Optional<? extends Encoder> sentences) throws IOException {
         this(sentences, Optional.empty());
     }
@@ -120,6 +122,7 @@ final class AgentWithNotes implements AutoCloseable {
                 case Recall.Read asked -> {
                     if (asked.found().unread() && asked.portion() instanceof Portion.Answers) readings++;
                     if (asked.portion() == Portion.Answers.ALL) readingsOfAll++;
+                    if (asked.portion() instanceof Portion.Again) secondReadings++;
                     asked.replyTo().tell(memory.read(asked.question(), asked.found(), asked.portion()));
                 }
                 case Recall.Follow asked -> {

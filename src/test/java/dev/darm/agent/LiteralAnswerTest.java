@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.cli.encoder.Sentences;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,37 @@ class LiteralAnswerTest {
                             .toString())
                     .contains("6507", "7100");
             assertThat(agent.readingsOfAll).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void twoSentencesWithEveryWordAreReadAndWhatLeavesDoubtIsReadAgain() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("wick.md", """
+                    # wick
+
+                    ## Keys
+
+                    | Key | Description |
+                    |---|---|
+                    | Esc | Close filter lanterns |
+                    | F3 | Filter lanterns |
+
+                    ## Pause
+
+                    The pause is the time that wick waits between two trimmings. It is ten seconds unless another is given.
+                    """);
+
+            assertThat(agent.ask("Which key filters lanterns?").toString()).contains("F3");
+            assertThat(agent.readings).isOne();
+
+            List<String> vague = List.of(
+                    "Is there a delay?",
+                    "What is the default interval?",
+                    "How often are wicks cut?",
+                    "How do I search?");
+            for (String question : vague) agent.ask(question);
+            assertThat(agent.secondReadings).isBetween(1, vague.size());
         }
     }
 

@@ -47,6 +47,12 @@ class ManualEntriesTest {
                    -e, --empty
                           Drain the oil first.
 
+                   --fuel=FUEL
+                          The fuel to use.
+
+                   --tank=NAME
+                          The tank to take the fuel from.
+
                    -E, --echo
                           Print each step.
 
@@ -217,6 +223,7 @@ class ManualEntriesTest {
             What does the --all option of wick do? | Trim every lantern
             What is -o for in wick?                | Skip so many
             wick --no-soot                         | Wipe the glass
+            What does --fuel do in wick?           | The fuel to use
             What does wick -l do?                  | Print these columns
             What does wick -p do?                  | Wait so many seconds
             What does %D mean in wick?             | the whole date
@@ -294,6 +301,13 @@ class ManualEntriesTest {
                             .text())
                     .contains("freeze");
         }
+    }
+
+    @Test
+    void anotherOptionIsNotShownBesideTheOneThatIsAskedFor() throws IOException {
+        assertThat(reading.ask("What does wick --fuel do?").toString())
+                .contains("The fuel to use")
+                .doesNotContain("--tank");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.darm.cli.conversion.ConversionLimits;
 import dev.darm.cli.conversion.FileFormat;
 import dev.darm.cli.conversion.NotConverted;
 import dev.darm.codec.Hash;
-import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
@@ -92,14 +91,24 @@ final class Quiz {
                             .toRead(Optional.of(Portion.Answers.BEST), false)
                             .isEmpty()
                     ? best
-                    : found;
+                    : readAgain(caution);
+        }
+
+        /** All that was read, after a second reading where {@code ask} wants one. */
+        Found.Context readAgain(double caution) {
+            Optional<Portion> next = choice(found, caution).toRead(Optional.of(Portion.Answers.ALL), false);
+            try {
+                return next.orElse(null) instanceof Portion.Again again ? memory.read(question, found, again) : found;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         Extraction.Outcome outcome(double caution) {
             return choice(judgedBy(caution), caution).direct();
         }
 
-        private Choice choice(Found.Context among, double caution) {
+        Choice choice(Found.Context among, double caution) {
             return Choice.of(question, among, TODAY, caution);
         }
 
@@ -204,20 +213,20 @@ final class Quiz {
     }
 
     /** Learns the documents of a folder; their claims by id. */
-    private static NavigableMap<String, Claim> learn(Path folder, Bench memory) throws IOException {
+    static NavigableMap<String, ExtractedClaim> learn(Path folder, Bench memory) throws IOException {
         Path docs = folder.resolve("docs");
         List<Path> files;
         try (Stream<Path> all = Files.walk(docs)) {
             files = all.filter(Files::isRegularFile).sorted().toList();
         }
-        NavigableMap<String, Claim> known = new TreeMap<>();
+        NavigableMap<String, ExtractedClaim> known = new TreeMap<>();
         Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
         for (Path file : files)
             for (ExtractedClaim claim : claims(docs.relativize(file).toString(), file))
                 places.computeIfAbsent(claim.claim().id(), none -> new ArrayList<>())
                         .add(claim);
         for (List<ExtractedClaim> all : places.values()) {
-            known.put(all.getFirst().claim().id().hex(), all.getFirst().claim());
+            known.put(all.getFirst().claim().id().hex(), all.getFirst());
             memory.learn(entry(all.getFirst())
                     .saidAt(all.stream()
                             .limit(ClaimBody.MAX_SOURCES)
@@ -233,14 +242,13 @@ final class Quiz {
      */
     static void askOfClaims(Path folder, Encoder sentences, Consumer<Asked> each) throws IOException {
         try (Bench memory = new Bench("a", Bench.settings(""), Optional.of(sentences))) {
-            NavigableMap<String, Claim> known = learn(folder, memory);
+            NavigableMap<String, ExtractedClaim> known = learn(folder, memory);
             for (String line : Files.readAllLines(folder.resolve("answers.tsv"))) {
                 String[] fields = line.split("\t", 2);
                 boolean fed = !fields[0].equals("-");
                 Set<String> right = new HashSet<>();
-                for (String digits : fields[0].split(","))
-                    for (Claim claim : known.subMap(digits, digits + "g").values())
-                        right.add(claim.text().replace('\n', ' '));
+                for (ExtractedClaim one : named(fields[0], known))
+                    right.add(one.claim().text().replace('\n', ' '));
                 // a later version of DARM may read the document another way
                 if (fed && right.isEmpty()) continue;
                 if (memory.askUnread(fields[1], MemoryFilter.NONE) instanceof Found.Context found)
@@ -256,6 +264,13 @@ final class Quiz {
                             ""));
             }
         }
+    }
+
+    /** The claims whose ids begin with {@code digits}, which have commas between them. */
+    static List<ExtractedClaim> named(String digits, NavigableMap<String, ExtractedClaim> known) {
+        return Stream.of(digits.split(","))
+                .flatMap(some -> known.subMap(some, some + "g").values().stream())
+                .toList();
     }
 
     private void askFolder(Path folder) throws IOException {

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.cli.encoder.Sentences;
+import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,15 +57,15 @@ final class QuizBench {
             int[] literal = {0};
             int[] glanced = {0};
             Consumer<Quiz.Asked> each = asked -> {
+                Found.Context read = asked.readAgain(USUAL_CAUTION);
                 long from = System.nanoTime();
-                Ranker.Judgement judged = Remedies.judge(
-                        asked.found().question(asked.question()),
-                        asked.found().candidates(),
-                        asked.found().weights());
+                Ranker.Judgement judged =
+                        Remedies.judge(read.question(asked.question()), read.candidates(), read.weights());
                 nanos[0] += System.nanoTime() - from;
                 if (asked.isLiteral(USUAL_CAUTION)) literal[0]++;
                 else if (asked.unread().unread()
-                        && !asked.judgedBy(USUAL_CAUTION).equals(asked.found())) glanced[0]++;
+                        && !asked.best().equals(asked.found())
+                        && asked.judgedBy(USUAL_CAUTION).equals(asked.best())) glanced[0]++;
                 List<Boolean> right = judged.nearest().stream()
                         .map(one -> asked.isRight(one.claim().text()))
                         .toList();

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Makes the weights of {@link Ranker} and {@link Relevance}: {@code <folder> <questions> <quiz file>…}, where the questions lie as {@code bench/questions.sh} brings them, and the files are XQuAD's, one
- * a language, English first. With {@code -Dweights=words,foreign,reading,recall} less some, the others stay as they are.
+ * a language, English first. With {@code -Dweights=words,foreign,reading,recall} less some, the others stay as they are. {@code -Dweights=second} makes those of the {@link SecondReading}, and goes by
+ * the others as they are on the class path.
  *
  * <p>It learns from nothing that the reranker has learned from, and of XQuAD from the articles of even number, so that a bench can ask about the others.
  */
@@ -114,15 +116,14 @@ final class RankerTraining {
         List<Path> documents = licensed(questions, DOCUMENTS);
         List<Path> guides = licensed(questions, GUIDES);
         if (wanted.contains("words")) byWords(folder, documents, files);
-        if (wanted.contains("reading"))
-            byReading(
-                    folder,
-                    Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
-                            .toList(),
-                    guides,
-                    licensed(questions, PLAIN),
-                    files.getFirst(),
-                    sentences);
+        ToRead toRead = new ToRead(
+                Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
+                        .toList(),
+                guides,
+                licensed(questions, PLAIN),
+                files.getFirst());
+        if (wanted.contains("reading")) byReading(folder, toRead, sentences);
+        if (wanted.contains("second")) bySecondReading(folder, toRead, sentences);
         if (!wanted.contains("recall")) return;
         try (Stream<Path> chats = Files.list(CHATS)) {
             RelevanceTraining.write(
@@ -195,37 +196,69 @@ final class RankerTraining {
                 Stream.concat(files.stream(), documents.stream()).toList());
     }
 
-    private static void byReading(
-            Path folder, List<Path> documents, List<Path> guides, List<Path> plain, Path english, Encoder sentences)
-            throws IOException {
+    /** The quizzes that the rerankers have not learned from. */
+    private record ToRead(List<Path> documents, List<Path> guides, List<Path> plain, Path english) {
+
+        /**
+         * Asks them all, and returns them.
+         *
+         * @param counting takes a question that counts so many times
+         */
+        List<Path> ask(Encoder sentences, IntFunction<Consumer<Quiz.Asked>> counting) throws IOException {
+            List<Path> notes = NOTES.stream().map(Path::of).toList();
+            List<Path> paraphrases = PARAPHRASES.stream().map(Path::of).toList();
+            Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(ON_ARTICLES));
+            Quiz.ask(IN_OTHER_WORDS, Quiz.Part.WHOLE, sentences, counting.apply(WITHOUT_A_WORD));
+            for (Path one : paraphrases) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(PARAPHRASED));
+            for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
+            for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
+            for (Path one : plain) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(IN_PLAIN_WORDS));
+            for (Path one : documents) {
+                Quiz.ask(one, Quiz.Part.WHOLE, sentences, stillThere(counting.apply(ON_DOCUMENTS)));
+                if (Files.exists(one.resolve("answers.tsv")))
+                    Quiz.askOfClaims(one, sentences, counting.apply(ON_ONE_CLAIM));
+            }
+            return Stream.of(List.of(english, IN_OTHER_WORDS), paraphrases, notes, guides, plain, documents)
+                    .flatMap(List::stream)
+                    .toList();
+        }
+    }
+
+    private static void byReading(Path folder, ToRead quizzes, Encoder sentences) throws IOException {
         List<Lesson> lessons = new ArrayList<>();
-        // the reranker reads English only
-        IntFunction<Consumer<Quiz.Asked>> counting = weight -> asked -> {
+        List<Path> from = quizzes.ask(sentences, weight -> asked -> {
+            // the reranker reads English only
             if (!Clues.wereRead(asked.found().candidates())) return;
             learn(asked, asked.found(), Ranker.Evidence.READING, weight, lessons);
             // `ask` judges the best two before it reads on, and must know what it may have missed then
             learn(asked, asked.best(), Ranker.Evidence.READING, weight / 2, lessons);
-        };
-        List<Path> notes = NOTES.stream().map(Path::of).toList();
-        List<Path> paraphrases = PARAPHRASES.stream().map(Path::of).toList();
-        Quiz.ask(english, Quiz.Part.LESSONS, sentences, counting.apply(ON_ARTICLES));
-        Quiz.ask(IN_OTHER_WORDS, Quiz.Part.WHOLE, sentences, counting.apply(WITHOUT_A_WORD));
-        for (Path one : paraphrases) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(PARAPHRASED));
-        for (Path one : notes) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_NOTES));
-        for (Path one : guides) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(ON_GUIDES));
-        for (Path one : plain) Quiz.ask(one, Quiz.Part.WHOLE, sentences, counting.apply(IN_PLAIN_WORDS));
-        for (Path one : documents) {
-            Quiz.ask(one, Quiz.Part.WHOLE, sentences, stillThere(counting.apply(ON_DOCUMENTS)));
-            if (Files.exists(one.resolve("answers.tsv")))
-                Quiz.askOfClaims(one, sentences, counting.apply(ON_ONE_CLAIM));
-        }
+        });
+        write(folder, Ranker.Evidence.READING, lessons, from);
+    }
+
+    private static void bySecondReading(Path folder, ToRead quizzes, Encoder sentences) throws IOException {
+        List<double[]> signs = new ArrayList<>();
+        List<Boolean> right = new ArrayList<>();
+        List<Path> from = quizzes.ask(sentences, weight -> asked -> {
+            Ranker.Judgement first =
+                    asked.choice(asked.found(), Ranker.DOUBTFUL).judgement();
+            List<Candidate> again = asked.readAgain(Ranker.DOUBTFUL).candidates();
+            List<Candidate> read = first.nearest().stream()
+                    .flatMap(one -> again.stream().filter(same -> same.claim().equals(one.claim())))
+                    .filter(one -> one.again().isPresent())
+                    .toList();
+            for (Candidate one : read) {
+                signs.addAll(Collections.nCopies(weight, SecondReading.signs(first, read, one)));
+                right.addAll(
+                        Collections.nCopies(weight, asked.isRight(one.claim().text())));
+            }
+        });
+        ObjectNode model = learnedFrom(from);
         write(
-                folder,
-                Ranker.Evidence.READING,
-                lessons,
-                Stream.of(List.of(english, IN_OTHER_WORDS), paraphrases, notes, guides, plain, documents)
-                        .flatMap(List::stream)
-                        .toList());
+                model.putObject("answers"),
+                Regression.fit(signs, right, Penalty.of(Ranker.Evidence.READING).decision),
+                SecondReading.NAMES);
+        save(model, folder.resolve(SecondReading.FILE));
     }
 
     /** Without the signs that answers have in an encyclopaedia only: there a short sentence that says little else is seldom one, in notes it mostly is. */
@@ -266,18 +299,27 @@ final class RankerTraining {
         judge(order(one, penalty), other, signs, answers, near);
         judge(order(other, penalty), one, signs, answers, near);
 
-        ObjectNode model = new ObjectMapper().createObjectNode();
-        model.put("version", 1);
-        String names = String.join(
-                ", ", from.stream().map(file -> file.getFileName().toString()).toList());
-        model.put("learned from", names + "; of XQuAD (CC BY-SA 4.0) the articles of even number");
+        ObjectNode model = learnedFrom(from);
         write(model.putObject("order"), order(lessons, penalty), evidence.signs);
         write(model.putObject("answers"), Regression.fit(signs, answers, penalty.decision), evidence.moreSigns());
         write(model.putObject("near"), Regression.fit(signs, near, penalty.decision), evidence.moreSigns());
-        Files.writeString(
-                folder.resolve(evidence.file),
-                new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(model) + "\n");
+        save(model, folder.resolve(evidence.file));
         System.out.println(evidence.file + ": " + lessons.size() + " lessons");
+    }
+
+    private static ObjectNode learnedFrom(List<Path> quizzes) {
+        String names = String.join(
+                ", ",
+                quizzes.stream().map(file -> file.getFileName().toString()).toList());
+        return new ObjectMapper()
+                .createObjectNode()
+                .put("version", 1)
+                .put("learned from", names + "; of XQuAD (CC BY-SA 4.0) the articles of even number");
+    }
+
+    private static void save(ObjectNode model, Path file) throws IOException {
+        Files.writeString(
+                file, new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(model) + "\n");
     }
 
     private static Ranker.Logistic order(List<Lesson> lessons, Penalty penalty) {

@@ -33,7 +33,7 @@ import java.util.concurrent.Semaphore;
  *
  * <p>How likely passages answer a question, in the form of Jina and llama.cpp: {@code POST /v1/rerank} with {@code {"model", "query", "documents"}} gives
  * {@code {"model", "results": [{"index", "relevance_score"}]}}, the best first, with scores from 0 to 1. {@code POST /v1/updates} has the same form, and says how likely each
- * passage takes the place of the statement that is the query.
+ * passage takes the place of the statement that is the query. {@code POST /v1/second-readings} has it too, and is answered by another model.
  *
  * <p>It refuses as every {@link JsonServer} does, and another model with 404.
  */
@@ -87,6 +87,7 @@ final class EncoderServer implements AutoCloseable {
         CrossEncoders crossEncoders = new CrossEncoders(wordPieces);
         // the first question is not to wait for it
         crossEncoders.of(Task.ANSWER);
+        crossEncoders.of(Task.SECOND_READING);
         EncoderServer server = new EncoderServer(model, crossEncoders, http);
         http.start(
                 Map.of(
@@ -94,6 +95,8 @@ final class EncoderServer implements AutoCloseable {
                         (request, events) -> server.embeddings(request),
                         Task.ANSWER.path,
                         (request, events) -> server.ranks(Task.ANSWER, request),
+                        Task.SECOND_READING.path,
+                        (request, events) -> server.ranks(Task.SECOND_READING, request),
                         Task.UPDATE.path,
                         (request, events) -> server.ranks(Task.UPDATE, request)),
                 Map.of());

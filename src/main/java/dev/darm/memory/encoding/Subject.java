@@ -74,7 +74,8 @@ public final class Subject {
                 : Document.text(uri).replace('\\', '/').split("/");
     }
 
-    private static List<String> name(String uri) {
+    /** The words of a document's name; of one such as {@code README.md} those of its folder; none for the word of an agent. */
+    public static List<String> name(String uri) {
         String[] path = path(uri);
         if (path.length == 0) return List.of();
         List<String> file = words(ENDINGS.matcher(path[path.length - 1]).replaceFirst(""));

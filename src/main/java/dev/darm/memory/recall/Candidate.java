@@ -34,6 +34,7 @@ import java.util.Set;
  * @param standing what long-term memory says of it in LTM; HELD in STM, and QUARANTINED there when a quorum voted against it
  * @param counterpart the other side, of a contested claim, where this node knows it
  * @param likely how likely it answers the question, 0 to 1, as the reranker read it; empty when it did not
+ * @param again the same by a second reading; empty where there was none
  * @param postdated whether its source bears a date that is still to come
  * @param updates by the id of each earlier claim beside which the reranker has read it, how likely it takes the place of that, 0 to 1
  */
@@ -51,6 +52,7 @@ public record Candidate(
         Standing standing,
         Optional<LongTermEntry> counterpart,
         OptionalDouble likely,
+        OptionalDouble again,
         boolean postdated,
         Map<Hash, Double> updates) {
 
@@ -87,6 +89,7 @@ public record Candidate(
                 standing,
                 counterpart,
                 likely,
+                OptionalDouble.empty(),
                 false,
                 Map.of());
     }
@@ -112,18 +115,23 @@ public record Candidate(
 
     /** The same with what the reranker said. */
     Candidate likely(double likely) {
-        return with(OptionalDouble.of(likely), postdated, updates);
+        return with(OptionalDouble.of(likely), again, postdated, updates);
+    }
+
+    /** The same with what a second reading said. */
+    Candidate readAgain(double probability) {
+        return with(likely, OptionalDouble.of(probability), postdated, updates);
     }
 
     Candidate unread() {
-        return with(OptionalDouble.empty(), postdated, updates);
+        return with(OptionalDouble.empty(), OptionalDouble.empty(), postdated, updates);
     }
 
     /** The same with what the reranker said of it beside {@code earlier}. */
     Candidate updating(Candidate earlier, double probability) {
         Map<Hash, Double> more = new HashMap<>(updates);
         more.put(earlier.claim.id(), probability);
-        return with(likely, postdated, Map.copyOf(more));
+        return with(likely, again, postdated, Map.copyOf(more));
     }
 
     /** How likely it takes the place of {@code earlier}, 0 to 1; empty where the reranker has not read the two. */
@@ -137,10 +145,10 @@ public record Candidate(
                 .map(said -> said.isAfter(day))
                 .or(() -> month().map(month -> month.isAfter(YearMonth.from(day))))
                 .orElse(false);
-        return ahead ? with(likely, true, updates) : this;
+        return ahead ? with(likely, again, true, updates) : this;
     }
 
-    private Candidate with(OptionalDouble read, boolean late, Map<Hash, Double> compared) {
+    private Candidate with(OptionalDouble read, OptionalDouble reread, boolean late, Map<Hash, Double> compared) {
         return new Candidate(
                 tier,
                 claim,
@@ -155,6 +163,7 @@ public record Candidate(
                 standing,
                 counterpart,
                 read,
+                reread,
                 late,
                 compared);
     }

@@ -1,11 +1,14 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.encoding.NamedDate;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -23,17 +26,57 @@ final class Excerpt {
             Pattern.compile("[\u2705\u2611\u2713\u2714]\uFE0F?|:(?:white|heavy)_check_mark:");
     private static final Pattern CROSS = Pattern.compile("[\u274C\u2716\u2717\u2718]\uFE0F?|:x:");
 
+    private static final Pattern IN_IT = Pattern.compile(" (?:in|with|of|for|on) it(?=\\??$)");
+
     private Excerpt() {}
 
     static String of(Candidate candidate, Question question) {
-        String text =
-                ADDRESS.matcher(candidate.claim().text().replace('\n', ' ')).replaceAll("$1/\u2026");
-        text = CROSS.matcher(TICK.matcher(text).replaceAll("yes")).replaceAll("no");
         String place =
                 String.join(" / ", Subject.place(candidate.sources().getFirst().uri(), candidate.heading()));
         // the name of its file may be all that tells the month
         if (!question.dates().isEmpty() && !place.contains(candidate.time().split("-", 2)[0]))
             place += " / " + candidate.time();
+        return of(place, candidate.claim().text(), question);
+    }
+
+    /** For a second reading, which looks at the claim itself: of its place only the innermost heading. */
+    static String close(Candidate candidate, Question question) {
+        String text = candidate.claim().text();
+        String innermost = "";
+        for (String heading : Headings.split(candidate.heading())) {
+            if (heading.isBlank()) continue;
+            innermost = heading;
+            for (String placed : List.of(heading + " / ", heading + ": "))
+                if (text.startsWith(placed)) text = text.substring(placed.length());
+        }
+        return of(innermost, text, question);
+    }
+
+    /** The question for such a reading: it does not name the document at {@code uri}, for that is settled, and a claim is no better for having that name. */
+    static String withinDocument(String asked, String uri) {
+        List<String> name = Subject.name(uri).stream()
+                .dropWhile(word -> Terms.informative(word).isEmpty())
+                .map(Pattern::quote)
+                .toList();
+        if (name.isEmpty()) return asked;
+        for (String words : List.of(String.join("[-_ ]", name), name.getFirst())) {
+            // the last, for "mount" may be a verb before it is a program
+            Optional<MatchResult> named = Pattern.compile(
+                            "(?i)(?:\\bthe |(?<![\\w./-]))" + words + "(?:['\u2019]s)?(?![\\w/-]|\\.\\w)")
+                    .matcher(asked)
+                    .results()
+                    .reduce((one, later) -> later);
+            if (named.isEmpty()) continue;
+            String within = asked.substring(0, named.get().start()) + "it"
+                    + asked.substring(named.get().end());
+            return IN_IT.matcher(within).replaceFirst("");
+        }
+        return asked;
+    }
+
+    private static String of(String place, String claim, Question question) {
+        String text = ADDRESS.matcher(claim.replace('\n', ' ')).replaceAll("$1/\u2026");
+        text = CROSS.matcher(TICK.matcher(text).replaceAll("yes")).replaceAll("no");
         return dated(place + "\n" + shortened(text, question), question);
     }
 

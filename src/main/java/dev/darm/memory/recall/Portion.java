@@ -1,8 +1,9 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.claim.Claim;
 import java.util.List;
 
-/** The candidates that the reranker is to read, of those that it has not. */
+/** The candidates that the reranker is to read next. */
 public sealed interface Portion {
 
     /** Those that may answer the question. */
@@ -24,11 +25,32 @@ public sealed interface Portion {
         }
     }
 
-    /** The {@code words} that may take the place of {@code earlier}, to be read beside that. */
-    record Later(Candidate earlier, List<Candidate> words) implements Portion {
+    /** A few that are read beside something, or once more; what the reranker says is kept with each. */
+    sealed interface Few extends Portion {
 
-        /** {@code found} with how {@code likely} each of the words is an update; as it was where the reranker did not say. */
-        Found.Context read(Found.Context found, List<Double> likely) {
+        /** {@code found} with how {@code likely} each is what was asked; as it was where the reranker did not say. */
+        Found.Context read(Found.Context found, List<Double> likely);
+    }
+
+    /** The {@code best}, which were read and leave doubt, for a second reading; at least one. */
+    record Again(List<Candidate> best) implements Few {
+
+        @Override
+        public Found.Context read(Found.Context found, List<Double> likely) {
+            if (likely.size() != best.size()) return found;
+            List<Claim> claims = best.stream().map(Candidate::claim).toList();
+            return found.with(found.candidates().stream()
+                    .map(one ->
+                            claims.contains(one.claim()) ? one.readAgain(likely.get(claims.indexOf(one.claim()))) : one)
+                    .toList());
+        }
+    }
+
+    /** The {@code words} that may take the place of {@code earlier}, to be read beside that. */
+    record Later(Candidate earlier, List<Candidate> words) implements Few {
+
+        @Override
+        public Found.Context read(Found.Context found, List<Double> likely) {
             if (likely.size() != words.size()) return found;
             return found.with(found.candidates().stream()
                     .map(one -> words.contains(one) ? one.updating(earlier, likely.get(words.indexOf(one))) : one)

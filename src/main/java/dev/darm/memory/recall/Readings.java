@@ -72,7 +72,7 @@ final class Readings {
         }
     }
 
-    private record Compared(Found.Context found, Portion.Later later) {}
+    private record Compared(Found.Context found, Portion.Few few) {}
 
     private final Map<Long, Waiting> waiting = new TreeMap<>();
     private final Map<Long, Compared> compared = new TreeMap<>();
@@ -81,6 +81,19 @@ final class Readings {
     RecallMessage begin(long ticket, String question, Found.Context found, Portion portion, Instant now) {
         return switch (portion) {
             case Portion.Answers some -> begin(ticket, Question.of(question), found, Amount.of(some), now);
+            case Portion.Again again -> {
+                compared.put(ticket, new Compared(found, again));
+                Question asked = Question.of(question);
+                yield new RecallMessage.Judge(
+                        ticket,
+                        Reranker.Task.SECOND_READING,
+                        Excerpt.withinDocument(
+                                Excerpt.dated(found.spelt(question), asked),
+                                again.best().getFirst().sources().getFirst().uri()),
+                        again.best().stream()
+                                .map(one -> Excerpt.close(one, asked))
+                                .toList());
+            }
             case Portion.Later later -> {
                 compared.put(ticket, new Compared(found, later));
                 yield new RecallMessage.Judge(
@@ -130,7 +143,7 @@ final class Readings {
      */
     Optional<RecallMessage> judged(long ticket, List<Double> likely, Instant now) {
         Compared pairs = compared.remove(ticket);
-        if (pairs != null) return Optional.of(new RecallMessage.Reply(pairs.later.read(pairs.found, likely)));
+        if (pairs != null) return Optional.of(new RecallMessage.Reply(pairs.few.read(pairs.found, likely)));
         Waiting read = waiting.remove(ticket);
         if (read == null) return Optional.empty();
         if (likely.size() != read.next().size()) return Optional.of(new RecallMessage.Reply(read.withWholeRounds()));

@@ -269,7 +269,7 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                                 : new RecallMessage.Ask(question, filter, breadth, ticket));
             }
             case Read(String question, Found.Context found, Portion portion, ActorRef<Found> replyTo) -> {
-                long ticket = portion instanceof Portion.Later ? ticket(replyTo) : ticket(question, true, replyTo);
+                long ticket = portion instanceof Portion.Few ? ticket(replyTo) : ticket(question, true, replyTo);
                 run(new RecallMessage.Read(question, found, portion, ticket));
             }
             case Follow(String question, String rest, MemoryFilter filter, ActorRef<Found> replyTo) ->
@@ -330,7 +330,12 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
             case PassagesJudged(RecallMessage.Judge order, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
                     readAgain.put(order.task(), Deadline.after(world.elapsed(), READ_AGAIN));
-                    getContext().getLog().warn("answers are judged without the reranker for some seconds: {}", failure);
+                    getContext()
+                            .getLog()
+                            .warn(
+                                    "answers are judged without the reranker's {} for some seconds: {}",
+                                    order.task().path,
+                                    failure);
                 }
                 run(new RecallMessage.Judged(order.ticket(), likely));
             }

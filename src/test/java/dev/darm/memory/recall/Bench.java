@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.lucene.store.ByteBuffersDirectory;
 
 /** A recall core with a real encoder and a real lexical index, run to the end of each message, without any actor. */
@@ -307,5 +308,18 @@ public final class Bench implements AutoCloseable {
                 instanceof RecallMessage.Judge judge)
             for (String passage : judge.passages()) read.put(passage, claims.get(passage));
         return read;
+    }
+
+    /** {@code candidate} as if the reranker had read it. */
+    public static Candidate likely(Candidate candidate, double likely) {
+        return candidate.likely(likely);
+    }
+
+    /** The question and then the passages, as a second reading of {@code candidates} is given them. */
+    public static List<String> toReadAgain(String text, Found.Context found, List<Candidate> candidates) {
+        RecallMessage.Judge judge = (RecallMessage.Judge)
+                new Readings().begin(0, text, found, new Portion.Again(candidates), Instant.EPOCH);
+        return Stream.concat(Stream.of(judge.question()), judge.passages().stream())
+                .toList();
     }
 }

@@ -111,6 +111,28 @@ class ReadingsTest {
     }
 
     @Test
+    void aSecondReadingIsKeptBesideTheFirstAndChangesNothingWhereItFails() {
+        List<Candidate> two = List.of(
+                candidate("Oil: Any will do.", 0, 0.9).likely(0.8),
+                candidate("Take paraffin.", 0, 0.8).likely(0.6));
+        Found.Context found = new Found.Context(two, Map.of(), Map.of());
+        Portion again = new Portion.Again(two.reversed());
+
+        assertThat(readings.begin(1, "Which oil does wick need?", found, again, NOW))
+                .isEqualTo(new RecallMessage.Judge(
+                        1,
+                        Reranker.Task.SECOND_READING,
+                        "Which oil does it need?",
+                        List.of("Oil\nTake paraffin.", "Oil\nAny will do.")));
+        assertThat(readings.judged(1, List.of(0.9, 0.1), NOW))
+                .contains(new RecallMessage.Reply(
+                        found.with(List.of(two.get(0).readAgain(0.1), two.get(1).readAgain(0.9)))));
+
+        readings.begin(2, "Which oil does wick need?", found, again, NOW);
+        assertThat(readings.judged(2, List.of(), NOW)).contains(new RecallMessage.Reply(found));
+    }
+
+    @Test
     void aSureAnswerEndsTheReading() {
         beginWithTen();
 

@@ -78,7 +78,11 @@ class WeaverTest {
         byte[] woven =
                 new Weaver().transform(getClass().getClassLoader(), "old/Numbered", null, null, switching(value));
 
-        assertThat(new Loader().define(Objects.requireNonNull(woven)).getMethod("next").invoke(null)).isEqualTo(chosen);
+        assertThat(new Loader()
+                        .define(Objects.requireNonNull(woven))
+                        .getMethod("next")
+                        .invoke(null))
+                .isEqualTo(chosen);
     }
 
     @Test
