@@ -62,7 +62,7 @@ final class Ranker {
     static final double UNREAD = 20;
 
     /** A lead beyond this, in logits, says nothing more. */
-    private static final double MOST_LEAD = 5;
+    static final double MOST_LEAD = 5;
 
     /** A logistic regression. */
     record Logistic(double bias, List<Double> weights) {

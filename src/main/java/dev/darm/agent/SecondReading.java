@@ -32,9 +32,6 @@ final class SecondReading {
     /** From here on an answer is not read again. Chosen on manuals. */
     private static final double SETTLED = 0.97;
 
-    /** A lead beyond this, in logits, says nothing more. */
-    private static final double MOST_LEAD = 5;
-
     private static final class Shipped {
         static final Ranker.Logistic JUDGE = Ranker.logistic(WeightsFile.beside(Ranker.class, FILE), "answers", NAMES);
     }
@@ -110,6 +107,6 @@ final class SecondReading {
         return all.stream()
                 .filter(other -> !other.claim().equals(one.claim()))
                 .mapToDouble(other -> logit.applyAsDouble(one) - logit.applyAsDouble(other))
-                .reduce(MOST_LEAD, Math::min);
+                .reduce(Ranker.MOST_LEAD, Math::min);
     }
 }

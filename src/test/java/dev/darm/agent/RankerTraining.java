@@ -116,14 +116,16 @@ final class RankerTraining {
         List<Path> documents = licensed(questions, DOCUMENTS);
         List<Path> guides = licensed(questions, GUIDES);
         if (wanted.contains("words")) byWords(folder, documents, files);
-        ToRead toRead = new ToRead(
-                Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
-                        .toList(),
-                guides,
-                licensed(questions, PLAIN),
-                files.getFirst());
-        if (wanted.contains("reading")) byReading(folder, toRead, sentences);
-        if (wanted.contains("second")) bySecondReading(folder, toRead, sentences);
+        if (wanted.contains("reading") || wanted.contains("second")) {
+            ToRead toRead = new ToRead(
+                    Stream.concat(documents.stream(), licensed(questions, EVERYDAY).stream())
+                            .toList(),
+                    guides,
+                    licensed(questions, PLAIN),
+                    files.getFirst());
+            if (wanted.contains("reading")) byReading(folder, toRead, sentences);
+            if (wanted.contains("second")) bySecondReading(folder, toRead, sentences);
+        }
         if (!wanted.contains("recall")) return;
         try (Stream<Path> chats = Files.list(CHATS)) {
             RelevanceTraining.write(

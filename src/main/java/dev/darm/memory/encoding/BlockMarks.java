@@ -185,6 +185,17 @@ public final class BlockMarks {
         return at;
     }
 
+    /** The index behind the lines from {@code from} on that are further in than {@code margin}. */
+    static int behindIndented(List<String> lines, int from, int margin) {
+        int end = from;
+        for (int at = from; at < lines.size(); at++) {
+            if (lines.get(at).isBlank()) continue;
+            if (indent(lines.get(at)) <= margin) break;
+            end = at + 1;
+        }
+        return end;
+    }
+
     /** Columns of white space at the start; a tab goes to the next multiple of four. */
     static int indent(String line) {
         int columns = 0;

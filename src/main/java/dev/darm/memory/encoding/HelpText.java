@@ -66,7 +66,7 @@ final class HelpText {
             // below an item it is a part of that
             boolean before = !line.isBlank() && BlockMarks.indent(line) == 0 && BlockMarks.listMark(line) == 0;
             if (!fence.isEmpty() || !before || !lines.get(at + 1).isBlank()) continue;
-            int end = behindIndented(lines, at + 2);
+            int end = BlockMarks.behindIndented(lines, at + 2, MarkdownPassages.INSET - 1);
             if (end == lines.size()
                     || !lines.get(end).isBlank()
                     || entries(lines, at + 1, end).isEmpty()) continue;
@@ -75,16 +75,6 @@ final class HelpText {
                 lines.set(code, BlockMarks.outdented(lines.get(code), MarkdownPassages.INSET));
             lines.set(end, "```");
         }
-    }
-
-    private static int behindIndented(List<String> lines, int from) {
-        int end = from;
-        for (int at = from; at < lines.size(); at++) {
-            if (lines.get(at).isBlank()) continue;
-            if (BlockMarks.indent(lines.get(at)) < MarkdownPassages.INSET) break;
-            end = at + 1;
-        }
-        return end;
     }
 
     /** {@code text} as a sentence. */

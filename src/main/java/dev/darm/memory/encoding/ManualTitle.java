@@ -36,9 +36,7 @@ final class ManualTitle {
 
     /** Looks backwards, for it is asked of many lines, and a file may begin with many empty ones. */
     private static boolean isFirst(List<String> lines, int at) {
-        int before = at - 1;
-        while (before >= 0 && lines.get(before).isBlank()) before--;
-        return before < 0;
+        return at == 0 || lines.get(BlockMarks.beforeBlank(lines, at)).isBlank();
     }
 
     /** The end of {@code line} that is most like its beginning: the name may have spaces, and none may stand around it. */

@@ -143,7 +143,8 @@ final class RestructuredText {
             if (directive.matches()
                     ? !CODE.contains(directive.group(2))
                     : !line.stripTrailing().endsWith(PlainPassages.BEFORE_CODE)) continue;
-            int end = end(lines, at + 1, Math.max(BlockMarks.indent(line), BlockMarks.listMark(line)));
+            int end = BlockMarks.behindIndented(
+                    lines, at + 1, Math.max(BlockMarks.indent(line), BlockMarks.listMark(line)));
             code.set(at + 1, end);
             at = end - 1;
         }
@@ -164,13 +165,17 @@ final class RestructuredText {
             } else if (directive.matches()) {
                 directive(lines, plain, directive);
             } else if (footnote.matches()) {
-                int end = end(lines, at + 1, footnote.group(1).length());
+                int end = BlockMarks.behindIndented(
+                        lines, at + 1, footnote.group(1).length());
                 plain.add(footnote.group(2) == null ? "" : footnote.group(1) + footnote.group(2));
                 for (String more : lines.subList(at + 1, end)) plain.add(footnote.group(1) + more.strip());
             } else if (remark.matches()) {
                 boolean ends = SHORT_REMARK.matcher(line).matches()
                         && (at + 1 == lines.size() || lines.get(at + 1).isBlank());
-                int end = ends ? at + 1 : end(lines, at + 1, remark.group(1).length());
+                int end = ends
+                        ? at + 1
+                        : BlockMarks.behindIndented(
+                                lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");
             } else {
                 plain.add(NUMBERED.matcher(line).replaceFirst("${indent}1. "));
@@ -182,7 +187,7 @@ final class RestructuredText {
     private static void directive(List<String> lines, List<String> plain, Matcher directive) {
         String name = directive.group(2).toLowerCase(Locale.ROOT);
         int margin = directive.group(1).length();
-        int end = end(lines, plain.size() + 1, margin);
+        int end = BlockMarks.behindIndented(lines, plain.size() + 1, margin);
         boolean says = SAYING.contains(name);
         List<String> inside = lines.subList(plain.size() + 1, end);
         boolean names = NAMING.contains(name.substring(name.lastIndexOf(':') + 1))
@@ -260,17 +265,6 @@ final class RestructuredText {
 
     private static String closed(String words) {
         return words.stripTrailing() + (words.stripTrailing().endsWith(".") ? "" : ".");
-    }
-
-    /** The index behind the lines from {@code from} on that are further in than {@code margin}. */
-    private static int end(List<String> lines, int from, int margin) {
-        int end = from;
-        for (int at = from; at < lines.size(); at++) {
-            if (lines.get(at).isBlank()) continue;
-            if (BlockMarks.indent(lines.get(at)) <= margin) break;
-            end = at + 1;
-        }
-        return end;
     }
 
     private static String inline(String written) {

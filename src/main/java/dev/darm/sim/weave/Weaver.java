@@ -169,12 +169,12 @@ final class Weaver implements ClassFileTransformer {
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
-            byte[] redirected = calls.redirect(Renaming.of(bytes));
-            if (HighestCases.any(new ConstantPool(redirected))) redirected = HighestCases.weave(redirected);
+            ConstantPool pool = new ConstantPool(calls.redirect(Renaming.of(bytes)));
+            byte[] redirected = HighestCases.any(pool) ? HighestCases.weave(pool.bytes) : pool.bytes;
             if (foreign)
                 redirected =
                         ReadJournals.weave(CLASS_FILE, OwnInitialisers.weave(CLASS_FILE, loader, name, redirected));
-            ConstantPool pool = new ConstantPool(redirected);
+            if (redirected != pool.bytes) pool = new ConstantPool(redirected);
             byte[] woven = needsCode(name, pool, application) ? weave(name, redirected, application) : redirected;
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
             // DARM's own loops are known to end, and some of them are all that its speed rests on
