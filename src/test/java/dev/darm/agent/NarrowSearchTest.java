@@ -2,10 +2,15 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.memory.recall.Breadth;
+import dev.darm.memory.recall.Found;
+import dev.darm.memory.recall.MemoryFilter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A large memory answers a question in its own words from a few claims, and as it would from all. */
 class NarrowSearchTest {
@@ -40,6 +45,33 @@ class NarrowSearchTest {
             assertThat(agent.narrow).containsExactly(true, false);
             assertThat(agent.memory.statistics().lookups()).isEqualTo(1);
             assertThat(agent.memory.statistics().rrcMisses()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void claimsWithOnlyTheNameAreNotJudged() throws IOException {
+        try (AgentWithNotes agent = memory(0)) {
+            Found found = agent.memory.askUnread(HOME, MemoryFilter.NONE, Breadth.NARROW);
+
+            assertThat(((Found.Context) found).candidates())
+                    .extracting(one -> one.claim().text())
+                    .containsExactly("Jorun lives in Celle.");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"The Tarn Regatta begins at 8 pm.", "The Tarn Regatta was cancelled."})
+    void butOneThatSaysOtherwiseInOtherWordsIs(String later) throws IOException {
+        try (AgentWithNotes agent = memory(0)) {
+            agent.learn("2026-02-01.md", "The Tarn Regatta starts at 6 pm.\n");
+            agent.learn("2026-03-01.md", later + "\n");
+
+            Found found =
+                    agent.memory.askUnread("When does the Tarn Regatta start?", MemoryFilter.NONE, Breadth.NARROW);
+
+            assertThat(((Found.Context) found).narrow()).isTrue();
+            assertThat(((Found.Context) found).candidates())
+                    .anyMatch(one -> one.claim().text().equals(later));
         }
     }
 

@@ -102,7 +102,10 @@ public final class LexicalIndex implements AutoCloseable {
     private static final String LINE = "line";
     private static final String PLACE = "place";
     private static final String PLACE_OF = "place-of";
-    private static final double RAM_MIB = 8;
+
+    /** Only a start with much to remember fills it. A search pays for each segment, and this keeps them few. */
+    private static final double RAM_MIB = 32;
+
     private static final FieldType WORDS = wordsType();
 
     private final IndexWriter writer;

@@ -1,11 +1,16 @@
 package dev.darm.memory.recall;
 
+import dev.darm.codec.Hash;
+import dev.darm.memory.encoding.Change;
 import dev.darm.memory.encoding.Ending;
+import dev.darm.memory.encoding.HeadingScope;
 import dev.darm.memory.encoding.Language;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StringField;
@@ -24,7 +29,7 @@ import org.apache.lucene.util.BytesRef;
  */
 final class NarrowSearch {
 
-    /** The claims that are ranked. Chosen: each costs a tenth of the time of such a question. */
+    /** The claims that are ranked. Chosen: each that is judged costs a tenth of the time of such a question. */
     static final int DEPTH = 5;
 
     /** With more claims beside the ranked ones, the search is a wide one: one of them might be missed. */
@@ -55,6 +60,34 @@ final class NarrowSearch {
                 && words.ranked().stream().allMatch(one -> holdings.admits(one.key(), lookup.filter()))
                 && holdings.terms(words.ranked().getFirst().key(), lookup.filter())
                         .containsAll(lookup.question().terms());
+    }
+
+    /**
+     * Those of the {@code candidates} of a search that {@link #did} which may bear on the best by words, the first. Most others have only its names, and to judge them would take
+     * longer than the search did.
+     */
+    static List<Candidate> bearingOnTheBest(
+            Question question, List<Candidate> candidates, RecallMessage.Searched words, Holdings holdings) {
+        Set<Hash> beside = words.found().orElseThrow().beside().stream()
+                .map(holdings::claimId)
+                .collect(Collectors.toSet());
+        Set<String> asked = new HashSet<>(question.terms());
+        asked.removeAll(question.names());
+        return candidates.stream()
+                .filter(one -> beside.contains(one.claim().id())
+                        || asked.isEmpty()
+                        || 2 * one.terms().stream().filter(asked::contains).count() > asked.size()
+                        || mayRevise(one, candidates.getFirst()))
+                .toList();
+    }
+
+    /** Without the words of the question: "begins at 8" beside "starts at 6". */
+    private static boolean mayRevise(Candidate one, Candidate best) {
+        String text = one.claim().text();
+        return one.told()
+                || one.counterpart().isPresent()
+                || Change.callsOff(text)
+                || HeadingScope.mayDisagree(best.claim().text(), text);
     }
 
     /** Adds the field to the {@code document} of {@code claim}, whose {@code terms} these are. */

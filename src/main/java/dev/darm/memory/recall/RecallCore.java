@@ -334,6 +334,8 @@ public final class RecallCore {
         boolean english = Question.isEnglish(lookup.question().text());
         List<Candidate> candidates = holdings.candidates(
                 lookup, searched, lookup.vectors().filter(any -> !settled), english, lookup.most(settings));
+        if (lookup.isNarrow())
+            candidates = NarrowSearch.bearingOnTheBest(lookup.question(), candidates, searched, holdings);
         if (lookup.breadth() != Breadth.WIDENED) counts.found(candidates);
         Found.Context found = Found.Context.of(candidates, searched.found(), lookup.isNarrow());
         if (lookup.reading() == Lookup.Reading.AT_ONCE && meant && !candidates.isEmpty() && english)
