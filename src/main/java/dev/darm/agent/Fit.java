@@ -70,6 +70,9 @@ final class Fit {
     /** How likely the reranker must find a claim for a rule of words to yield to it. Chosen on manuals. */
     private static final double VOUCHED = 0.9;
 
+    /** The same for the rule on a negation in passing, which few answers repeat: "--non-encrypted" is "without encryption". */
+    private static final double LIKELY = 0.7;
+
     private static final Pattern DEFINITION = Pattern.compile(
             "^\\s*\u00BF?(?:(?:what|who)(?:['’]s|\\s+(?:is|are|was|were|does))|(?:was|wer) (?:ist|sind|war)|qu'est-ce (?:que|qu')|qui est|qu\u00E9 (?:es|son)|qui\u00E9n (?:es|fue))\\s.*",
             Pattern.DOTALL);
@@ -185,7 +188,7 @@ final class Fit {
                 && !negated(Question.turning(text))
                 && !DENYING.matcher(text).find()
                 && !asksForACauseOrACure()
-                && !(negatesInPassing() && isVouchedFor(candidate))) return false;
+                && !(negatesInPassing() && candidate.likely().orElse(0) >= LIKELY)) return false;
         if (yesOrNo) return true;
         if (tellsOnlyOfTheRole(text) || details.areLackingIn(text)) return false;
         // "old" is no term, so all on that name would answer

@@ -1,8 +1,11 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -20,6 +23,12 @@ final class LiteralAnswer {
     /** The terms of a question have only the parts of such a name, which may stand anywhere in a claim. */
     private static final Pattern SNAKE_CASE = Pattern.compile("(?<![\\w.-])\\p{Alnum}++(?:_\\p{Alnum}++)++(?![.-]\\w)");
 
+    private static final Pattern ASKS_WHAT_IT_DOES = Pattern.compile("(?i)^\\W*what does .{1,60} do\\b");
+
+    /** The words by which a setting is declared, and not explained. */
+    private static final List<String> DECLARING =
+            Terms.of("default type boolean bool string integer int number list true false yes optional required");
+
     private LiteralAnswer() {}
 
     /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
@@ -33,6 +42,7 @@ final class LiteralAnswer {
         if (Kinds.asksForAWay(text) || FilePaths.lacksOne(question.text(), answer.candidate())) return false;
         // one word may mean anything, and the reranker knows what a slip stood for
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
+        if (ASKS_WHAT_IT_DOES.matcher(text).find() && onlyDeclares(answer.candidate(), question)) return false;
         return answer.candidate().terms().containsAll(question.terms())
                 && SNAKE_CASE.matcher(text).results().allMatch(name -> answer.candidate()
                         .terms()
@@ -43,6 +53,14 @@ final class LiteralAnswer {
                     // no form tells a reason, a way, or a yes from a no
                     case ANY -> ASKS_FOR_A_THING.matcher(text).find() && isAlone(answer.candidate(), question, found);
                 };
+    }
+
+    /** As "`MinimalSteps` - boolean (default: true)" does: the sentence behind it tells what that does, and lacks its name. */
+    private static boolean onlyDeclares(Candidate claim, Question question) {
+        List<String> terms = new ArrayList<>(Terms.carrying(claim.claim().text()));
+        terms.removeAll(Terms.of(claim.heading()));
+        terms.removeAll(question.terms());
+        return DECLARING.containsAll(terms);
     }
 
     /** Whether no other sentence of a document has all the words too: they do not tell what a setting does from what its default is. */

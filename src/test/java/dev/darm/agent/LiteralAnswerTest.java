@@ -108,6 +108,27 @@ class LiteralAnswerTest {
     }
 
     @Test
+    void aLineThatOnlyDeclaresASettingDoesNotSettleWhatThatDoes() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("wick.md", """
+                    # wick
+
+                    `TrimOnDusk` - boolean (default: false)
+
+                    Cuts all wicks when the sun sets.
+
+                    `SpareOil` keeps a litre back for the night.
+                    """);
+
+            assertThat(agent.ask("What does SpareOil do?").text()).contains("keeps a litre");
+            assertThat(agent.readings).isZero();
+
+            agent.ask("What does TrimOnDusk do?");
+            assertThat(agent.readings).isOne();
+        }
+    }
+
+    @Test
     void aClaimWithEveryWordOfTheQuestionIsShownWhereNothingAnswers() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
             agent.learn("notes.txt", NOTES);

@@ -61,7 +61,9 @@ class RulesOfWordsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    Can I go in without a key?            | The side door is open all day.          | 0.95 | true
+                    Can I go in without a key?            | The side door is open all day.          | 0.75 | true
+                    What if I have no key?                | The side door is open all day.          | 0.75 | true
+                    What do I need to get in without a key? | The side door is open all day.        | 0.75 | true
                     Can I go in without a key?            | The side door is open all day.          | 0.6  | false
                     Which doors are not locked?           | The side door is locked at night.       | 0.95 | false
                     When am I not allowed to water?       | Hoses are banned at noon.               | 0.6  | true
