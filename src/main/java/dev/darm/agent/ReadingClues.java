@@ -4,11 +4,13 @@ import dev.darm.memory.claim.Headings;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Portion;
+import dev.darm.memory.recall.QueryLikelihood;
 import dev.darm.memory.recall.Question;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
@@ -44,7 +46,13 @@ final class ReadingClues {
             "heading-asked", // weight of the terms that its innermost heading has
             "missed", // … that it lacks and a likely other candidate has
             "unknown", // … that no candidate has
-            "other-document"); // the question names another document
+            "other-document", // the question names another document
+            "wording", // log odds that it is asked for in these words, by the translation model
+            "wording-least", // … for the word that it explains least
+            "wording-mean", // … for a word in the mean
+            "wording-lead", // … beyond the best other candidate's
+            "context", // the same with the candidates that stand beside it
+            "context-lead");
 
     /** The logit of a candidate that was not read, and the most that one says, in both directions. */
     private static final double MOST_READING = 6;
@@ -84,6 +92,8 @@ final class ReadingClues {
     /** The places of the candidates, what the reranker finds likeliest first. */
     private final List<Integer> byReading;
 
+    private final List<QueryLikelihood.Odds> wording;
+    private final double[] context;
     private final double crowd;
     private final double readCrowd;
 
@@ -104,6 +114,10 @@ final class ReadingClues {
                 .toList();
         this.byMeaning = highestFirst(ReadingClues::meaning);
         this.byReading = highestFirst(ReadingClues::reading);
+        QueryLikelihood likelihood = new QueryLikelihood(question, candidates);
+        this.wording = places().map(likelihood::of).toList();
+        this.context = places().mapToDouble(place -> likelihood.inContext(place).overall())
+                .toArray();
         this.crowd = crowd(candidates.stream().map(ReadingClues::meaning), NO_CROWD);
         this.readCrowd = crowd(read.stream().map(candidates::get).map(ReadingClues::reading), -MOST_READING);
         this.odds = 1 + sum(one -> StrictMath.exp(reading(one)));
@@ -171,8 +185,24 @@ final class ReadingClues {
             headings.size() > 1 ? weighed(named::contains) : 0,
             missed(place),
             unknown,
-            Clues.yes(documents.isOfAnother(candidate))
+            Clues.yes(documents.isOfAnother(candidate)),
+            wording.get(place).overall(),
+            wording.get(place).least(),
+            wording.get(place).mean(),
+            lead(place, other -> wording.get(other).overall()),
+            context[place],
+            lead(place, other -> context[other])
         };
+    }
+
+    /** Over the best other candidate that says something else. */
+    private double lead(int place, IntToDoubleFunction odds) {
+        double lead = Ranker.MOST_LEAD;
+        for (int other = 0; other < candidates.size(); other++) {
+            double ahead = odds.applyAsDouble(place) - odds.applyAsDouble(other);
+            if (ahead < lead && other != place && !clues.alike(other, place)) lead = ahead;
+        }
+        return lead;
     }
 
     private static boolean isPlacedBy(String heading, String text) {

@@ -32,6 +32,9 @@ final class SecondReading {
     /** From here on an answer is not read again. Chosen on manuals. */
     private static final double SETTLED = 0.97;
 
+    /** A second reading below this makes nothing surer than it was. Chosen. */
+    private static final double REJECTED = 0.1;
+
     private static final class Shipped {
         static final Ranker.Logistic JUDGE = Ranker.logistic(WeightsFile.beside(Ranker.class, FILE), "answers", NAMES);
     }
@@ -60,8 +63,14 @@ final class SecondReading {
                 rivals(first).stream().filter(one -> one.again().isPresent()).toList();
         return read.stream()
                 .filter(eligible)
-                .map(one -> new Verdict(one, Ranker.sigmoid(Shipped.JUDGE.score(signs(first, read, one)))))
+                .map(one -> new Verdict(one, answers(first, read, one)))
                 .reduce((one, other) -> other.answers > one.answers ? other : one);
+    }
+
+    /** In a small memory a claim has no rivals, and would gain by that alone whatever was read. */
+    private static double answers(Ranker.Judgement first, List<Candidate> read, Candidate one) {
+        double answers = Ranker.sigmoid(Shipped.JUDGE.score(signs(first, read, one)));
+        return one.again().orElseThrow() < REJECTED ? Math.min(first.answers(), answers) : answers;
     }
 
     /** The nearest that the reranker has read in the document of the best; none where that is sure either way. What agents told has rules of its own. */

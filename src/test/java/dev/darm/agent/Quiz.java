@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -214,26 +215,41 @@ final class Quiz {
 
     /** Learns the documents of a folder; their claims by id. */
     static NavigableMap<String, ExtractedClaim> learn(Path folder, Bench memory) throws IOException {
-        Path docs = folder.resolve("docs");
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(docs)) {
-            files = all.filter(Files::isRegularFile).sorted().toList();
-        }
-        NavigableMap<String, ExtractedClaim> known = new TreeMap<>();
-        Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
-        for (Path file : files)
-            for (ExtractedClaim claim : claims(docs.relativize(file).toString(), file))
-                places.computeIfAbsent(claim.claim().id(), none -> new ArrayList<>())
-                        .add(claim);
-        for (List<ExtractedClaim> all : places.values()) {
-            known.put(all.getFirst().claim().id().hex(), all.getFirst());
+        Collection<List<ExtractedClaim>> claims = claimsIn(folder);
+        for (List<ExtractedClaim> all : claims)
             memory.learn(entry(all.getFirst())
                     .saidAt(all.stream()
                             .limit(ClaimBody.MAX_SOURCES)
                             .map(one -> new Mention(one.source(), one.heading()))
                             .toList()));
-        }
+        return byId(claims);
+    }
+
+    /** The same where nobody is to ask for them. */
+    static NavigableMap<String, ExtractedClaim> claimsById(Path folder) throws IOException {
+        return byId(claimsIn(folder));
+    }
+
+    private static NavigableMap<String, ExtractedClaim> byId(Collection<List<ExtractedClaim>> claims) {
+        NavigableMap<String, ExtractedClaim> known = new TreeMap<>();
+        for (List<ExtractedClaim> all : claims)
+            known.put(all.getFirst().claim().id().hex(), all.getFirst());
         return known;
+    }
+
+    /** Each claim of the documents of a folder, at all its places. */
+    private static Collection<List<ExtractedClaim>> claimsIn(Path folder) throws IOException {
+        Path docs = folder.resolve("docs");
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(docs)) {
+            files = all.filter(Files::isRegularFile).sorted().toList();
+        }
+        Map<Hash, List<ExtractedClaim>> places = new LinkedHashMap<>();
+        for (Path file : files)
+            for (ExtractedClaim claim : claims(docs.relativize(file).toString(), file))
+                places.computeIfAbsent(claim.claim().id(), none -> new ArrayList<>())
+                        .add(claim);
+        return places.values();
     }
 
     /**

@@ -40,7 +40,7 @@ final class RankerTraining {
 
     /** All sentences count as right there that a reader would take for the answer, so these teach that a second likely one is no reason for doubt. */
     private static final List<String> PLAIN =
-            IntStream.rangeClosed(1, 23).mapToObj(number -> "plain-" + number).toList();
+            IntStream.rangeClosed(1, 29).mapToObj(number -> "plain-" + number).toList();
 
     private static final List<String> FOREIGN =
             List.of("german-1", "german-2", "german-3", "french-1", "french-2", "spanish-1", "spanish-2");

@@ -71,6 +71,15 @@ class SecondReadingTest {
     }
 
     @Test
+    void whatItRejectsGainsNothingByHavingNoRival() {
+        Candidate alone = again(0.05, 0.05).getFirst();
+        Ranker.Judgement first =
+                new Ranker.Judgement(List.of(new Ranker.Ranked(alone, 5)), List.of(alone), 0.6, 0.9, 0, false);
+
+        assertThat(SecondReading.of(first, any -> true).orElseThrow().answers()).isEqualTo(0.6);
+    }
+
+    @Test
     void withoutOneThereIsNoVerdict() {
         assertThat(SecondReading.of(judged(0.6, List.of(NAMES_IT, TELLS_IT)), any -> true))
                 .isEmpty();

@@ -39,17 +39,22 @@ final class Excerpt {
         return of(place, candidate.claim().text(), question);
     }
 
-    /** For a second reading, which looks at the claim itself: of its place only the innermost heading. */
+    /** For a second reading, which looks at the claim itself: of its place only the innermost heading, and where that is a mere number, what it is one of. */
     static String close(Candidate candidate, Question question) {
-        String text = candidate.claim().text();
-        String innermost = "";
-        for (String heading : Headings.split(candidate.heading())) {
-            if (heading.isBlank()) continue;
-            innermost = heading;
+        String innermost = Headings.split(candidate.heading()).stream()
+                .filter(heading -> !heading.isBlank())
+                .reduce((outer, inner) -> inner.chars().allMatch(Character::isDigit) ? outer + " / " + inner : inner)
+                .orElse("");
+        return of(innermost, unplaced(candidate.heading(), candidate.claim().text()), question);
+    }
+
+    /** {@code claim} without those of its {@code headings} that were written before it. */
+    static String unplaced(String headings, String claim) {
+        String text = claim;
+        for (String heading : Headings.split(headings))
             for (String placed : List.of(heading + " / ", heading + ": "))
-                if (text.startsWith(placed)) text = text.substring(placed.length());
-        }
-        return of(innermost, text, question);
+                if (!heading.isBlank() && text.startsWith(placed)) text = text.substring(placed.length());
+        return text;
     }
 
     /** The question for such a reading: it does not name the document at {@code uri}, for that is settled, and a claim is no better for having that name. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +79,10 @@ final class Readings {
     /** Has the reranker read {@code portion} of what was found for {@code question}. */
     RecallMessage begin(long ticket, String question, Found.Context found, Portion portion, Instant now) {
         return switch (portion) {
-            case Portion.Answers some -> begin(ticket, Question.of(question), found, Amount.of(some), now);
+            case Portion.Answers some -> {
+                List<Integer> order = ScoreFusion.toAnswer(found.question(question), found.candidates());
+                yield begin(ticket, Question.of(question), found, order, Amount.of(some), now);
+            }
             case Portion.Again again -> {
                 compared.put(ticket, new Compared(found, again));
                 Question asked = Question.of(question);
@@ -107,13 +109,14 @@ final class Readings {
 
     /** Has the reranker read the best for {@code question}: a {@link RecallMessage.Judge}, or the {@link RecallMessage.Reply} where it has read them all before. */
     RecallMessage begin(long ticket, Question question, Found.Context found, Amount amount, Instant now) {
+        return begin(ticket, question, found, ScoreFusion.toShow(found.candidates()), amount, now);
+    }
+
+    private RecallMessage begin(
+            long ticket, Question question, Found.Context found, List<Integer> order, Amount amount, Instant now) {
         List<Candidate> candidates = found.candidates();
-        List<Integer> fused = ScoreFusion.of(
-                IntStream.range(0, candidates.size()).boxed().toList(),
-                place -> candidates.get(place).lexical(),
-                place -> candidates.get(place).meaning());
         List<Integer> places = Stream.concat(
-                        ManualEntry.beginning(question, candidates).stream().map(candidates::indexOf), fused.stream())
+                        ManualEntry.beginning(question, candidates).stream().map(candidates::indexOf), order.stream())
                 .distinct()
                 .limit(amount.most())
                 .filter(place -> candidates.get(place).likely().isEmpty())

@@ -310,6 +310,12 @@ public final class Bench implements AutoCloseable {
         return read;
     }
 
+    /** The passages of the first round, where the reranker reads {@code found} for an answer. */
+    public static List<String> readFirst(String text, Found.Context found) {
+        return ((RecallMessage.Judge) new Readings().begin(0, text, found, Portion.Answers.ALL, Instant.EPOCH))
+                .passages();
+    }
+
     /** {@code candidate} as if the reranker had read it. */
     public static Candidate likely(Candidate candidate, double likely) {
         return candidate.likely(likely);
