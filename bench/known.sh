@@ -3,5 +3,7 @@
 # DOCUMENTS sets other sizes, about ten claims a document. With --sentences the node asks the sentence encoder, which must run (./darm encoder).
 # BESIDE names another checkout that is built: a node of that, with 7,000 claims, is then asked in turns with each of these that has questions left.
 . "$(dirname "$0")/lib.sh"
+# on two processors the second compiler of this client delays one question in a hundred or two, whichever node is asked
+more=-XX:TieredStopAtLevel=1
 # shellcheck disable=SC2086 # several numbers
 bench KnownBench "$@" ${DOCUMENTS:-110 1100 7300}

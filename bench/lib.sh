@@ -26,7 +26,7 @@ conditions() {
     "# $("$JAVA_HOME/bin/java" -version 2>&1 | sed -n 2p), load at the start $(cut -d' ' -f1 /proc/loadavg)"
 }
 
-# Prints the conditions once, also when one bench runs another.
+# Prints the conditions once, also when one bench runs another. `more` are further options for the bench's own JVM.
 bench() {
   if [ -z "${DARM_BENCH_RUNS:-}" ]; then
     prepare
@@ -34,7 +34,7 @@ bench() {
   fi
   local main=$1
   shift
-  "$JAVA_HOME/bin/java" -Xmx256m -XX:+UseSerialGC -cp target/test-classes:target/darm.jar "dev.darm.bench.$main" "$@"
+  "$JAVA_HOME/bin/java" -Xmx256m -XX:+UseSerialGC ${more:-} -cp target/test-classes:target/darm.jar "dev.darm.bench.$main" "$@"
 }
 
 # Sets `arguments` to what the user gave: options as they are, files by their whole paths, for the bench runs in another folder.
