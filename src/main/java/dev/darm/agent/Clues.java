@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -315,9 +315,9 @@ final class Clues {
         return candidates.stream().anyMatch(one -> one.likely().isPresent());
     }
 
-    /** The number of the first of {@code places} that says something else than {@code place}. */
-    double bestOther(List<Integer> places, int place, ToDoubleFunction<Candidate> number, double none) {
-        for (int one : places) if (one != place && !alike(one, place)) return number.applyAsDouble(candidates.get(one));
+    /** The number, by its place, of the first of {@code places} that says something else than {@code place}. */
+    double bestOther(List<Integer> places, int place, IntToDoubleFunction number, double none) {
+        for (int one : places) if (one != place && !alike(one, place)) return number.applyAsDouble(one);
         return none;
     }
 
@@ -357,7 +357,7 @@ final class Clues {
             if (weight > heaviest) rarest = near > HALF;
             heaviest = Math.max(heaviest, weight);
         }
-        double other = bestOther(byWords, place, Candidate::lexical, 0);
+        double other = bestOther(byWords, place, one -> candidates.get(one).lexical(), 0);
         double covered = (inClaim + 0.9 * inForm) / whole;
         double close = fit.closeness(own.terms);
         Kinds.Finding kind = fit.kind(candidate);

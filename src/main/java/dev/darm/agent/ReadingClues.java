@@ -94,6 +94,11 @@ final class ReadingClues {
 
     private final List<QueryLikelihood.Odds> wording;
     private final double[] context;
+
+    /** The places of the candidates, the highest of each first. */
+    private final List<Integer> byWording;
+
+    private final List<Integer> byContext;
     private final double crowd;
     private final double readCrowd;
 
@@ -112,12 +117,14 @@ final class ReadingClues {
         this.paths = FilePaths.gains(question.text(), candidates);
         this.read = places().filter(place -> candidates.get(place).likely().isPresent())
                 .toList();
-        this.byMeaning = highestFirst(ReadingClues::meaning);
-        this.byReading = highestFirst(ReadingClues::reading);
+        this.byMeaning = highestFirst(place -> meaning(candidates.get(place)));
+        this.byReading = highestFirst(place -> reading(candidates.get(place)));
         QueryLikelihood likelihood = new QueryLikelihood(question, candidates);
         this.wording = places().map(likelihood::of).toList();
         this.context = places().mapToDouble(place -> likelihood.inContext(place).overall())
                 .toArray();
+        this.byWording = highestFirst(place -> wording.get(place).overall());
+        this.byContext = highestFirst(place -> context[place]);
         this.crowd = crowd(candidates.stream().map(ReadingClues::meaning), NO_CROWD);
         this.readCrowd = crowd(read.stream().map(candidates::get).map(ReadingClues::reading), -MOST_READING);
         this.odds = 1 + sum(one -> StrictMath.exp(reading(one)));
@@ -129,8 +136,8 @@ final class ReadingClues {
         return IntStream.range(0, candidates.size()).boxed();
     }
 
-    private List<Integer> highestFirst(ToDoubleFunction<Candidate> number) {
-        return places().sorted(Comparator.comparingDouble(place -> -number.applyAsDouble(candidates.get(place))))
+    private List<Integer> highestFirst(IntToDoubleFunction number) {
+        return places().sorted(Comparator.comparingDouble(place -> -number.applyAsDouble(place)))
                 .toList();
     }
 
@@ -164,10 +171,10 @@ final class ReadingClues {
             Math.max(0, meaning),
             Math.min(
                     MOST_MEANING_LEAD,
-                    meaning - clues.bestOther(byMeaning, place, one -> Math.max(0, meaning(one)), 0)),
+                    meaning - clues.bestOther(byMeaning, place, one -> Math.max(0, meaning(candidates.get(one))), 0)),
             meaning - crowd,
             Math.max(LEAST_READING, reading),
-            reading - clues.bestOther(byReading, place, ReadingClues::reading, -MOST_READING),
+            reading - clues.bestOther(byReading, place, one -> reading(candidates.get(one)), -MOST_READING),
             reading - readCrowd,
             Math.max(0, reading - LIKELY_READING),
             fit.asksYesOrNo() ? reading : 0,
@@ -189,20 +196,16 @@ final class ReadingClues {
             wording.get(place).overall(),
             wording.get(place).least(),
             wording.get(place).mean(),
-            lead(place, other -> wording.get(other).overall()),
+            lead(byWording, place, other -> wording.get(other).overall()),
             context[place],
-            lead(place, other -> context[other])
+            lead(byContext, place, other -> context[other])
         };
     }
 
     /** Over the best other candidate that says something else. */
-    private double lead(int place, IntToDoubleFunction odds) {
-        double lead = Ranker.MOST_LEAD;
-        for (int other = 0; other < candidates.size(); other++) {
-            double ahead = odds.applyAsDouble(place) - odds.applyAsDouble(other);
-            if (ahead < lead && other != place && !clues.alike(other, place)) lead = ahead;
-        }
-        return lead;
+    private double lead(List<Integer> byOdds, int place, IntToDoubleFunction odds) {
+        double other = clues.bestOther(byOdds, place, odds, Double.NEGATIVE_INFINITY);
+        return Math.min(Ranker.MOST_LEAD, odds.applyAsDouble(place) - other);
     }
 
     private static boolean isPlacedBy(String heading, String text) {

@@ -29,7 +29,7 @@ final class TranslationTraining {
 
     private static final int ROUNDS = 5;
 
-    /** Each term of an answer counts as if it had brought nothing about so many times more: one that was seldom seen says little. Chosen on manuals, as are the next five. */
+    /** Each term of an answer counts as if it had brought nothing about so many times more: one that was seldom seen says little. Chosen on manuals, as are the next four. */
     private static final double PRIOR = 8;
 
     private static final double LEAST = 0.002;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class TranslationModel {
 
-    public static final String FILE = "translations.bin";
+    private static final String FILE = "translations.bin";
 
     /** How likely a term of an answer is in the question as it is, at least. Chosen on manuals, as are the next two. */
     private static final double ITSELF = 0.3;
