@@ -58,16 +58,14 @@ public final class ByteReader {
 
     public int i32() {
         need(4);
-        int value = 0;
-        for (int i = 0; i < 4; i++) value = value << 8 | buffer[position++] & 0xFF;
-        return value;
+        position += 4;
+        return (int) ByteWriter.INTS.get(buffer, position - 4);
     }
 
     public long i64() {
         need(8);
-        long value = 0;
-        for (int i = 0; i < 8; i++) value = value << 8 | buffer[position++] & 0xFF;
-        return value;
+        position += 8;
+        return (long) ByteWriter.LONGS.get(buffer, position - 8);
     }
 
     public double f64() {
@@ -88,21 +86,28 @@ public final class ByteReader {
     }
 
     public byte[] bytes() {
+        return raw(length());
+    }
+
+    private int length() {
         int length = i32();
         if (length < 0) throw malformed("negative length " + length);
-        return raw(length);
+        return length;
     }
 
     public String text() {
         int start = position;
-        byte[] utf8 = bytes();
+        int length = length();
+        need(length);
+        int from = position;
+        position += length;
         // many times as fast as a decoder, and only where it has put that mark can the bytes be wrong
-        String text = new String(utf8, StandardCharsets.UTF_8);
+        String text = new String(buffer, from, length, StandardCharsets.UTF_8);
         if (text.indexOf('\uFFFD') < 0) return text;
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(utf8))
+                    .decode(ByteBuffer.wrap(buffer, from, length))
                     .toString();
         } catch (CharacterCodingException e) {
             position = start;

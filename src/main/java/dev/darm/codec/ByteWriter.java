@@ -1,5 +1,8 @@
 package dev.darm.codec;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -8,6 +11,9 @@ import java.util.function.BiConsumer;
 
 /** Writes canonical bytes: integers big-endian and of fixed width, everything of variable size behind a u32 length. */
 public final class ByteWriter {
+
+    static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private byte[] buffer;
     private int size;
@@ -34,13 +40,15 @@ public final class ByteWriter {
 
     public ByteWriter i32(int value) {
         room(4);
-        for (int shift = 24; shift >= 0; shift -= 8) buffer[size++] = (byte) (value >>> shift);
+        INTS.set(buffer, size, value);
+        size += 4;
         return this;
     }
 
     public ByteWriter i64(long value) {
         room(8);
-        for (int shift = 56; shift >= 0; shift -= 8) buffer[size++] = (byte) (value >>> shift);
+        LONGS.set(buffer, size, value);
+        size += 8;
         return this;
     }
 
