@@ -17,14 +17,14 @@ import java.util.List;
  */
 public final class LowRankMutation {
 
-    private static final int RANK = 8;
+    static final int RANK = 8;
 
     /**
      * U (inputs × rank) and Vᵀ (rank × outputs) of one dense layer.
      *
      * @param joined W with U to its right, so that one product gives both and the zeros of an input are looked for once
      */
-    private record Directions(Matrix in, Matrix out, Matrix joined) {}
+    record Directions(Matrix in, Matrix out, Matrix joined) {}
 
     private final Layered network;
     private final float[] base;
@@ -83,7 +83,7 @@ public final class LowRankMutation {
      */
     public float[][] forward(float[] input, float[][] coefficients) {
         Floats.requireLength("input", input, network.inputs());
-        for (float[] own : coefficients) Floats.requireLength("coefficients", own, size());
+        requireSizes(coefficients);
         float[][] outputs = new float[coefficients.length][];
         if (outputs.length == 0) return outputs;
         Matrix all = network.layers()
@@ -92,6 +92,34 @@ public final class LowRankMutation {
         for (int agent = 0; agent < outputs.length; agent++)
             outputs[agent] = Arrays.copyOfRange(all.values(), all.start(agent), all.start(agent + 1));
         return outputs;
+    }
+
+    void requireSizes(float[][] coefficients) {
+        for (float[] own : coefficients) Floats.requireLength("coefficients", own, size());
+    }
+
+    /** Forward passes, one after the other: for one thread at a time. */
+    public interface Passes {
+
+        /**
+         * Gives what {@link LowRankMutation#forward} does, to the last bit, for an input that is zero but at some places.
+         *
+         * @param places rising, and below {@link NeuralNetwork#inputs()}
+         * @param numbers as many, finite and not zero
+         * @throws IllegalArgumentException if the length of some coefficients is wrong
+         */
+        float[][] forward(short[] places, float[] numbers, float[][] coefficients);
+    }
+
+    /** New ones, for a caller that has many to make: those of {@link NeuralNetwork#mlp()} use the same 10 kB again and again. */
+    public Passes passes() {
+        if (network.equals(Mlp.NETWORK))
+            return new PerceptronPasses(this, base, network.layout().denseLayers(), directions);
+        return (places, numbers, coefficients) -> {
+            float[] input = new float[network.inputs()];
+            for (int i = 0; i < places.length; i++) input[places[i]] = numbers[i];
+            return forward(input, coefficients);
+        };
     }
 
     /** The weights of several agents. Up to the first dense layer they have one sample in common; from there on each has its own. */

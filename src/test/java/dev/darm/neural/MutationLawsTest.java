@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.darm.codec.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +83,33 @@ class MutationLawsTest {
         double squares = 0;
         for (float coefficient : coefficients) squares += coefficient * coefficient;
         assertThat(squares / law.size() / (SIGMA * SIGMA)).isBetween(70.0, 130.0);
+    }
+
+    @Test
+    void passesThatUseTheirRoomAgainGiveTheBitsOfTheLayers() {
+        Random random = new Random(1);
+        for (NeuralNetwork network : List.of(mlp, NeuralNetwork.transformer())) {
+            float[] base = network.initial(1);
+            // biases begin at zero
+            GaussianMutation.apply(base, 3, SIGMA);
+            LowRankMutation around = new LowRankMutation(network, base, 2);
+            LowRankMutation.Passes passes = around.passes();
+            for (int used : new int[] {100, 512, 0, 1, 40}) {
+                int[] chosen =
+                        random.ints(0, 512).distinct().limit(used).sorted().toArray();
+                short[] places = new short[used];
+                float[] numbers = new float[used];
+                float[] sparse = new float[512];
+                for (int i = 0; i < used; i++) {
+                    places[i] = (short) chosen[i];
+                    numbers[i] = input[chosen[i]];
+                    sparse[chosen[i]] = numbers[i];
+                }
+                float[][] agents = Samples.agents(around, used % 7);
+
+                assertThat(passes.forward(places, numbers, agents)).isDeepEqualTo(around.forward(sparse, agents));
+            }
+        }
     }
 
     @Test

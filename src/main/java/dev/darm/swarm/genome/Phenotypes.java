@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The networks of a founder's descendants, made from their lineages when they are needed. Those that were used last are kept: whole weights
+ * The networks of a founder's descendants, made from their lineages when they are needed. Those that were made last are kept: whole weights
  * under the independent law, coefficients under the low-rank one. For one thread at a time.
  */
 public final class Phenotypes {
@@ -21,8 +21,9 @@ public final class Phenotypes {
     private final Heredity heredity;
     private final NeuralNetwork network;
     private final @Nullable LowRankMutation lowRank;
+    private final LowRankMutation.@Nullable Passes passes;
     private final float[] origin;
-    private final LinkedHashMap<Long, float[]> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Long, float[]> kept = new LinkedHashMap<>();
     private final long mostKept;
 
     /** @param cacheBytes how much heap the kept ones may take */
@@ -30,6 +31,7 @@ public final class Phenotypes {
         this.heredity = founder.heredity();
         this.network = heredity.core().network();
         this.lowRank = heredity.law() == Heredity.Law.LOW_RANK ? lowRankLaw(founder) : null;
+        this.passes = lowRank == null ? null : lowRank.passes();
         this.origin = lowRank == null ? founder.weights() : new float[lowRank.size()];
         this.mostKept = cacheBytes / Float.BYTES / origin.length;
     }
@@ -47,9 +49,11 @@ public final class Phenotypes {
     public float[][] respond(List<Lineage> agents, QuestionVector question) {
         Effort.spend(Effort.ENCODE, (long) PASS_AS_CHARACTERS * agents.size());
         float[][] each = new float[agents.size()][];
-        for (int i = 0; i < each.length; i++) each[i] = mutated(agents.get(i));
+        // in a short loop the waits for memory overlap
+        for (int i = 0; i < each.length; i++) each[i] = kept.get(agents.get(i).id());
+        for (int i = 0; i < each.length; i++) if (each[i] == null) each[i] = mutated(agents.get(i));
+        if (passes != null) return question.through(passes, each);
         float[] input = question.values();
-        if (lowRank != null) return lowRank.forward(input, each);
         for (int i = 0; i < each.length; i++) each[i] = network.forward(each[i], input);
         return each;
     }
@@ -66,8 +70,6 @@ public final class Phenotypes {
 
     /** Mutations are added oldest first, so to begin at a kept ancestor gives the same bits as to begin at the founder. */
     private float[] mutated(Lineage agent) {
-        float[] known = kept.get(agent.id());
-        if (known != null) return known;
         long[] ids = agent.ids();
         int done = ids.length;
         while (done > 0 && !kept.containsKey(ids[done - 1])) done--;

@@ -3,6 +3,7 @@ package dev.darm.swarm.genome;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
+import dev.darm.neural.LowRankMutation;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -83,6 +84,11 @@ public final class QuestionVector implements Canonical {
         float[] values = new float[MemoryVector.DIMENSIONS];
         for (int i = 0; i < places.length; i++) values[places[i]] = numbers[i];
         return values;
+    }
+
+    /** The outputs of the networks with these coefficients. */
+    float[][] through(LowRankMutation.Passes passes, float[][] coefficients) {
+        return passes.forward(places, numbers, coefficients);
     }
 
     /** The inner products with vectors of half precision. All are taken at once, so that the waits for their memory overlap. */

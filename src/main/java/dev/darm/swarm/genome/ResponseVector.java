@@ -51,9 +51,15 @@ public final class ResponseVector implements Canonical {
 
     /** The inner product with 64 numbers. */
     public float dot(float[] other) {
-        float sum = 0;
-        for (int i = 0; i < DIMENSIONS; i++) sum += steps[i] * other[i];
-        return sum / SCALE;
+        // four sums, so that no addition waits for the one before it
+        float s0 = 0, s1 = 0, s2 = 0, s3 = 0;
+        for (int i = 0; i < DIMENSIONS; i += 4) {
+            s0 += steps[i] * other[i];
+            s1 += steps[i + 1] * other[i + 1];
+            s2 += steps[i + 2] * other[i + 2];
+            s3 += steps[i + 3] * other[i + 3];
+        }
+        return (s0 + s1 + (s2 + s3)) / SCALE;
     }
 
     float[] values() {
