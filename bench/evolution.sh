@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Whether a swarm learns by selection: `controls` (the default) beside the founder and a swarm without selection, `sigma` at other rates of
-# mutation, `liars` against made-up children. SEEDS (20, at least 4) makes it shorter or surer; a run takes some ten seconds.
+# mutation, `liars` against made-up children, `niches` by specialising. SEEDS (20, at least 4) makes it shorter or surer; a run takes some ten seconds.
 . "$(dirname "$0")/lib.sh"
 heap=${HEAP:-1g}
 more=--add-modules=jdk.incubator.vector
@@ -18,6 +18,10 @@ case "${1:-controls}" in
     scenario=liars
     family=("selection:" "no selection:settings.start.selection = 0")
     ;;
-  *) echo "expected controls, sigma or liars" >&2; exit 64 ;;
+  niches)
+    scenario=niches
+    family=("specialists:" "asked by chance:settings.poll.candidates = 1" "the founder:settings.start.sigma = 0" "no selection:settings.start.selection = 0" "the paper's selection:settings.start.selection = 0.1")
+    ;;
+  *) echo "expected controls, sigma, liars or niches" >&2; exit 64 ;;
 esac
 simulated EvolutionBench "sim/swarm-$scenario.conf" "${SEEDS:-20}" "${family[@]}"

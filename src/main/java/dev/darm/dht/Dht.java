@@ -67,11 +67,21 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
     /** @param failure why not all entries have their quorum; some may be stored all the same, and the put can be repeated */
     public record Stored(long request, Optional<String> failure) {}
 
+    /** Has queries answered, all in one reply within {@code darm.dht.find-timeout}. They share their messages to other nodes. */
+    public record Find(List<Query> queries, ActorRef<Findings> replyTo) implements Command {
+        public Find {
+            queries = List.copyOf(queries);
+        }
+    }
+
+    /** One for each query, in their order. */
+    public record Findings(List<Found> each) {}
+
     /**
-     * Finds the {@code k} nearest entries, 1 to 256, within {@code darm.dht.find-timeout}. Narrow entries leave half of the places to others.
-     * A find with another {@code k}, or without 1 to 512 finite numbers, is refused: it finds nothing, and is not complete.
+     * Asks for the {@code k} nearest entries, 1 to 256. Narrow entries leave half of the places to others.
+     * A query with another {@code k}, or without 1 to 512 finite numbers, is refused: it finds nothing, and is not complete.
      */
-    public record Find(long request, float[] vector, int k, ActorRef<Found> replyTo) implements Command {}
+    public record Query(long request, float[] vector, int k) {}
 
     /** The matches, nearest first; {@code complete} when a read quorum answered under every key. */
     public record Found(long request, List<Match> matches, boolean complete) {}
@@ -235,8 +245,8 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
     private void tell(DhtCore core, Command command) {
         switch (command) {
             case FromPeer(String from, long epoch, DhtMessage message) -> core.heard(from, epoch, message);
-            case Find(long request, float[] vector, int k, ActorRef<Found> replyTo) ->
-                core.find(vector, k, (matches, complete) -> replyTo.tell(new Found(request, matches, complete)));
+            case Find(List<Query> queries, ActorRef<Findings> replyTo) ->
+                core.find(queries, found -> replyTo.tell(new Findings(found)));
             case Put(long request, List<DhtEntry> entries, ActorRef<Stored> replyTo) ->
                 core.put(entries, failure -> replyTo.tell(new Stored(request, failure)));
             case Scan(long request, Optional<Hash> after, int most, ActorRef<Scanned> replyTo) ->

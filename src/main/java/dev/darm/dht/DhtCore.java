@@ -2,9 +2,11 @@ package dev.darm.dht;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.darm.actor.Bundles;
 import dev.darm.dht.Dht.Match;
 import dev.darm.dht.DhtMessage.Ask;
 import dev.darm.dht.DhtMessage.Branches;
+import dev.darm.dht.DhtMessage.Bundle;
 import dev.darm.dht.DhtMessage.Copies;
 import dev.darm.dht.DhtMessage.Mend;
 import dev.darm.dht.DhtMessage.Offer;
@@ -53,6 +55,8 @@ final class DhtCore {
     private final ShelfRepair repair;
     private final BooleanSupplier sparing;
     private final Consumer<String> warn;
+    private final Bundles<DhtMessage> ofFinds =
+            new Bundles<>(message -> message instanceof Seen seen ? seen.valueBytes() : 0, Bundle::new);
     private final Set<String> warnedOf = new TreeSet<>();
 
     /** The nodes in reach whose whole roll is wanted. */
@@ -103,8 +107,11 @@ final class DhtCore {
         while (!host.outbox.isEmpty()) {
             DhtHost.Addressed next = host.outbox.removeFirst();
             if (next.to().equals(host.self)) on(host.self, next.message());
+            else if (next.message() instanceof Read || next.message() instanceof Seen)
+                ofFinds.add(next.to(), next.message(), send);
             else send.accept(next.to(), next.message());
         }
+        ofFinds.flush(send);
     }
 
     /** The members of the cluster, in reach or not. */
@@ -166,6 +173,21 @@ final class DhtCore {
         reads.find(packed, k, asker);
     }
 
+    /** Has {@code asker} told once, when all are over. */
+    void find(List<Dht.Query> queries, Consumer<List<Dht.Found>> asker) {
+        Dht.Found[] found = new Dht.Found[queries.size()];
+        int[] awaited = {found.length};
+        if (found.length == 0) asker.accept(List.of());
+        for (int i = 0; i < found.length; i++) {
+            int place = i;
+            long request = queries.get(i).request();
+            find(queries.get(i).vector(), queries.get(i).k(), (matches, complete) -> {
+                found[place] = new Dht.Found(request, matches, complete);
+                if (--awaited[0] == 0) asker.accept(List.of(found));
+            });
+        }
+    }
+
     void heard(String from, long epoch, DhtMessage message) {
         if (epoch != host.keys.epoch()) {
             refuse(from, "its keys are of epoch " + epoch + ", and these of epoch " + host.keys.epoch());
@@ -180,6 +202,9 @@ final class DhtCore {
         switch (message) {
             case Read read -> reads.onRead(from, read);
             case Seen seen -> reads.onSeen(from, seen);
+            case Bundle(List<DhtMessage> messages) -> {
+                for (DhtMessage one : messages) on(from, one);
+            }
             case Write write -> writes.onWrite(from, write);
             case Written written -> writes.onWritten(from, written);
             case Roll roll -> onRoll(from, roll);

@@ -12,7 +12,7 @@ final class DhtHost {
     /** A message on its way to a node, which may be this one. */
     record Addressed(String to, DhtMessage message) {}
 
-    private record Placement(List<HashRing.Device> owners, List<String> nodes, List<Shelf> owned) {}
+    private record Placement(int revision, List<String> nodes, List<Shelf> owned) {}
 
     final String self;
     final KeySpace keys;
@@ -71,17 +71,17 @@ final class DhtHost {
     }
 
     private Placement placement(int key) {
-        List<HashRing.Device> owners = ring.owners(key);
         Placement known = placements[key];
-        // the very same list: an equal one may follow other owners, under whom a shelf was dropped
-        if (known != null && known.owners() == owners) return known;
+        // equal owners may follow others, under whom a shelf was dropped
+        if (known != null && known.revision() == ring.revision(key)) return known;
+        List<HashRing.Device> owners = ring.owners(key);
         List<String> nodes = new ArrayList<>(owners.size());
         List<Shelf> owned = new ArrayList<>(1);
         for (HashRing.Device owner : owners) {
             if (!nodes.contains(owner.node())) nodes.add(owner.node());
             if (owner.node().equals(self)) owned.add(shelves.open(key, owner.name()));
         }
-        Placement found = new Placement(owners, List.copyOf(nodes), List.copyOf(owned));
+        Placement found = new Placement(ring.revision(key), List.copyOf(nodes), List.copyOf(owned));
         placements[key] = found;
         return found;
     }

@@ -1,5 +1,6 @@
 package dev.darm.dht;
 
+import dev.darm.actor.Bundles;
 import dev.darm.codec.Hash;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ sealed interface DhtMessage {
     /** The keys, once for each device on which the entries are durable now; {@code full} when a shelf had no room. */
     record Written(long ticket, List<Integer> keys, boolean full) implements DhtMessage {}
 
-    /** A search under these keys, but for shelves with the digest that the sender has searched itself. Answered by {@link Seen}. */
+    /** A search under these keys, but for shelves with the digest that the sender has searched itself, and for keys that are {@link Digests#UNSEARCHED}. Answered by {@link Seen}. */
     record Read(long ticket, PackedVector vector, int k, Digests keys) implements DhtMessage {
         public Read {
             Dht.checkK(k);
@@ -34,7 +35,22 @@ sealed interface DhtMessage {
     }
 
     /** The digest of each shelf that counts for the quorum, and what was found. */
-    record Seen(long ticket, Digests shelves, List<Neighbour> neighbours) implements DhtMessage {}
+    record Seen(long ticket, Digests shelves, List<Neighbour> neighbours) implements DhtMessage {
+
+        /** Of what was found, which may be half a megabyte. */
+        int valueBytes() {
+            int bytes = 0;
+            for (Neighbour neighbour : neighbours) bytes += neighbour.match().value().length;
+            return bytes;
+        }
+    }
+
+    /** The messages of several finds, each a {@link Read} or a {@link Seen}, to be taken in their order. */
+    record Bundle(List<DhtMessage> messages) implements DhtMessage {
+        public Bundle {
+            messages = Bundles.checked(messages, Bundle.class);
+        }
+    }
 
     /** The top of the Merkle tree over the keys that both nodes own. Answered by an {@link Offer} of the branches that differ. */
     record Branches(List<Long> digests) implements DhtMessage {

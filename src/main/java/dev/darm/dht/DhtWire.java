@@ -3,6 +3,7 @@ package dev.darm.dht;
 import dev.darm.codec.WireTypes;
 import dev.darm.dht.DhtMessage.Ask;
 import dev.darm.dht.DhtMessage.Branches;
+import dev.darm.dht.DhtMessage.Bundle;
 import dev.darm.dht.DhtMessage.Copies;
 import dev.darm.dht.DhtMessage.Mend;
 import dev.darm.dht.DhtMessage.Offer;
@@ -47,6 +48,7 @@ public final class DhtWire implements WireTypes {
                 Offer.class,
                 Pull.class,
                 Copies.class,
-                Taken.class);
+                Taken.class,
+                Bundle.class);
     }
 }

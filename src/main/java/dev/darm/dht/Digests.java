@@ -11,6 +11,9 @@ final class Digests implements Canonical {
     /** In place of a digest: the sender has no copy. An empty shelf has the digest 0. */
     static final long NONE = -1;
 
+    /** In place of a digest in a request: another node is asked to search. In a reply it stands before the digests of shelves that were therefore not searched. */
+    static final long UNSEARCHED = -2;
+
     private long[] pairs = new long[24];
     private int size;
 

@@ -32,6 +32,7 @@ final class HashRing {
     /** For each key the distance to its last owner, unsigned: a device that has no point within it changes nothing. */
     private final long[] spans = new long[KeySpace.KEYS];
 
+    private final int[] revisions = new int[KeySpace.KEYS];
     private int devices;
 
     HashRing(int replicas, int virtualNodes) {
@@ -41,6 +42,11 @@ final class HashRing {
 
     List<Device> owners(int key) {
         return owners.get(key);
+    }
+
+    /** A number that is another whenever the owners of {@code key} were worked out anew. */
+    int revision(int key) {
+        return revisions[key];
     }
 
     boolean owns(String device, int key) {
@@ -80,6 +86,7 @@ final class HashRing {
         for (int key = 0; key < KeySpace.KEYS && sorted.length > 0; key++) {
             if (!all && !spansAny(key, sorted)) continue;
             List<Device> before = owners.set(key, walk(key));
+            revisions[key]++;
             if (!before.equals(owners(key))) moved.put(key, before);
         }
         return moved;

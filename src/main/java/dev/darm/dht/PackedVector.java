@@ -31,23 +31,36 @@ final class PackedVector implements Canonical {
     static PackedVector of(float[] vector) {
         if (vector.length < 1 || vector.length > MOST_DIMENSIONS)
             throw new IllegalArgumentException("a vector has 1 to 512 dimensions, not " + vector.length);
-        float largest = 0;
-        for (float value : vector) {
-            if (Math.abs(value) <= largest) continue;
-            if (!Float.isFinite(value)) throw new IllegalArgumentException("a vector has finite numbers, not " + value);
-            largest = Math.abs(value);
-        }
-        char[] rising = new char[vector.length];
+        // the places of what is not ±0; a branch here could not be predicted
+        char[] used = new char[vector.length + 1];
         int count = 0;
         for (int i = 0; i < vector.length; i++) {
-            int magnitude = vector[i] == 0 ? 0 : Math.round(Math.abs(vector[i]) / largest * LARGEST);
-            if (magnitude > 0)
-                rising[count++] = (char) (magnitude << DIRECTION_BITS | i << 1 | (vector[i] < 0 ? 1 : 0));
+            used[count] = (char) i;
+            count += -(Float.floatToRawIntBits(vector[i]) & Integer.MAX_VALUE) >>> 31;
         }
-        Arrays.sort(rising, 0, count);
-        char[] falling = new char[count];
-        for (int i = 0; i < count; i++) falling[i] = rising[count - 1 - i];
-        return new PackedVector(falling);
+        float largest = 0;
+        for (int i = 0; i < count; i++) {
+            float value = vector[used[i]];
+            if (!Float.isFinite(value)) throw new IllegalArgumentException("a vector has finite numbers, not " + value);
+            largest = Math.max(largest, Math.abs(value));
+        }
+        for (int i = 0; i < count; i++) {
+            float value = vector[used[i]];
+            int magnitude = Math.round(Math.abs(value) / largest * LARGEST);
+            used[i] = (char) (magnitude << DIRECTION_BITS | used[i] << 1 | Float.floatToRawIntBits(value) >>> 31);
+        }
+        return new PackedVector(falling(used, count));
+    }
+
+    /** Those with a magnitude, the largest first, by a counting sort; they come with rising directions. */
+    private static char[] falling(char[] components, int count) {
+        int[] ends = new int[LARGEST + 1];
+        for (int i = 0; i < count; i++) ends[magnitude(components[i])]++;
+        char[] falling = new char[count - ends[0]];
+        for (int magnitude = LARGEST - 1; magnitude > 0; magnitude--) ends[magnitude] += ends[magnitude + 1];
+        for (int i = 0; i < count; i++)
+            if (magnitude(components[i]) > 0) falling[--ends[magnitude(components[i])]] = components[i];
+        return falling;
     }
 
     static int direction(char component) {
@@ -72,20 +85,9 @@ final class PackedVector implements Canonical {
         return unit;
     }
 
-    /** Fills {@code along} with how far this vector goes in each of the {@link #DIRECTIONS}. */
-    void spread(float[] along) {
-        Arrays.fill(along, 0);
-        for (char component : components) {
-            along[direction(component)] = magnitude(component) * unit;
-            along[direction(component) ^ 1] = -magnitude(component) * unit;
-        }
-    }
-
-    /** The cosine with a vector that was {@link #spread}. */
-    float cosine(float[] along) {
-        float sum = 0;
-        for (char component : components) sum += along[direction(component)] * magnitude(component);
-        return Math.min(1, sum * unit);
+    /** No copy. */
+    char[] components() {
+        return components;
     }
 
     static PackedVector read(ByteReader from) {

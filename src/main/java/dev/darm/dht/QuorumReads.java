@@ -7,16 +7,18 @@ import dev.darm.dht.Dht.Match;
 import dev.darm.dht.DhtMessage.Read;
 import dev.darm.dht.DhtMessage.Seen;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The finds of this node, and the owner's side of them. A find searches the shelves at hand, and asks few other nodes for the rest of each
- * quorum; they search only where their digest differs. When that gives no quorum, it asks all owners. A node without a cluster answers at once from what it holds.
+ * quorum; they search only where their digest differs. Of a key that is not at hand one node searches, and another gives its digest alone, which counts if it is the same (the digest
+ * reads of Cassandra). When that gives no quorum, it asks all owners. A node without a cluster answers at once from what it holds.
  */
 final class QuorumReads {
 
@@ -48,10 +50,16 @@ final class QuorumReads {
         long searched = Digests.NONE;
         long agreed = Digests.NONE;
 
+        /** The word of a node that did not search, until that of one that did has come. */
+        @Nullable
+        Unsearched unsearched;
+
         Sought(int key) {
             this.key = key;
         }
     }
+
+    private record Unsearched(String node, long digest) {}
 
     private final DhtHost host;
     private final ShelfRepair repair;
@@ -96,15 +104,21 @@ final class QuorumReads {
         if (!host.roster.isOpen()) return;
         searchHere(find);
         Map<String, Digests> reads = new TreeMap<>();
+        List<String> searching = new ArrayList<>();
         for (Sought sought : find.keys) {
             if (isMet(sought)) continue;
             List<String> others = new ArrayList<>(host.nodesOf(sought.key));
             others.remove(host.self);
             others.removeAll(sought.nodes);
             int wanted = find.rounds > 0 ? others.size() : host.settings.readQuorum() - sought.nodes.size();
-            for (; wanted > 0 && !others.isEmpty(); wanted--) {
-                String node = others.remove(preferred(others, reads.keySet(), ticket));
-                reads.computeIfAbsent(node, none -> new Digests()).add(sought.key, sought.searched);
+            boolean away = find.rounds == 0 && sought.searched == Digests.NONE;
+            for (int asked = 0; asked < wanted && !others.isEmpty(); asked++) {
+                boolean searches = away && asked == 0;
+                String node =
+                        others.remove(preferred(others, searches ? searching : List.of(), reads.keySet(), ticket));
+                if (searches && !searching.contains(node)) searching.add(node);
+                reads.computeIfAbsent(node, none -> new Digests())
+                        .add(sought.key, away && asked == 1 ? Digests.UNSEARCHED : sought.searched);
             }
         }
         reads.forEach((node, keys) -> host.send(node, new Read(ticket, find.vector, find.k, keys)));
@@ -116,8 +130,9 @@ final class QuorumReads {
         if (isMet(find)) finish(ticket, find);
     }
 
-    /** A node that is called anyway, or else the first in an order that changes from find to find. */
-    private static int preferred(List<String> nodes, Set<String> called, long ticket) {
+    /** A node that searches anyway, or one that is called anyway, or else the first in an order that changes from find to find. */
+    private static int preferred(List<String> nodes, List<String> searching, Collection<String> called, long ticket) {
+        for (int i = 0; i < nodes.size(); i++) if (searching.contains(nodes.get(i))) return i;
         int best = 0;
         for (int i = 0; i < nodes.size(); i++) {
             if (called.contains(nodes.get(i))) return i;
@@ -152,8 +167,9 @@ final class QuorumReads {
 
     private void gather(int key, long searched, List<Shelf> toSearch, Digests ready) {
         long last = searched;
+        if (searched == Digests.UNSEARCHED) ready.add(key, searched);
         for (Shelf shelf : host.owned(key)) {
-            if (shelf.digest() != last && shelf.size() > 0) toSearch.add(shelf);
+            if (searched != Digests.UNSEARCHED && shelf.digest() != last && shelf.size() > 0) toSearch.add(shelf);
             last = shelf.digest();
             if (repair.isReady(shelf)) ready.add(key, shelf.digest());
         }
@@ -170,20 +186,38 @@ final class QuorumReads {
     private void count(Finding find, String node, Digests shelves, List<Neighbour> neighbours) {
         find.neighbours.addAll(neighbours);
         for (Sought sought : find.keys) {
-            int copies = 0;
-            for (int i = 0; i < shelves.size(); i++) {
-                if (shelves.key(i) != sought.key) continue;
-                copies++;
-                if (sought.searched == Digests.NONE) sought.searched = shelves.digest(i);
-                if (sought.agreed == Digests.NONE) sought.agreed = shelves.digest(i);
-                else if (sought.agreed != shelves.digest(i)) repair.doubt(sought.key);
-            }
-            if (copies == 0) continue;
-            if (!sought.nodes.contains(node)) {
-                sought.nodes.add(node);
-                sought.copies += copies;
-            } else sought.copies = Math.max(sought.copies, copies + sought.nodes.size() - 1);
+            count(sought, node, shelves);
+            Unsearched word = sought.unsearched;
+            if (word == null || sought.searched == Digests.NONE) continue;
+            sought.unsearched = null;
+            if (word.digest() == sought.searched) credit(sought, word.node(), 1);
+            else repair.doubt(sought.key);
         }
+    }
+
+    private void count(Sought sought, String node, Digests shelves) {
+        int copies = 0;
+        boolean searched = true;
+        for (int i = 0; i < shelves.size(); i++) {
+            if (shelves.key(i) != sought.key) continue;
+            long digest = shelves.digest(i);
+            if (digest == Digests.UNSEARCHED) searched = false;
+            else if (!searched) sought.unsearched = new Unsearched(node, digest);
+            else {
+                copies++;
+                if (sought.searched == Digests.NONE) sought.searched = digest;
+                if (sought.agreed == Digests.NONE) sought.agreed = digest;
+                else if (sought.agreed != digest) repair.doubt(sought.key);
+            }
+        }
+        if (copies > 0) credit(sought, node, copies);
+    }
+
+    private static void credit(Sought sought, String node, int copies) {
+        if (!sought.nodes.contains(node)) {
+            sought.nodes.add(node);
+            sought.copies += copies;
+        } else sought.copies = Math.max(sought.copies, copies + sought.nodes.size() - 1);
     }
 
     private boolean isMet(Sought sought) {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +37,9 @@ final class Shelf {
 
     private long digest;
 
+    /** That of {@link #slots}, which a search does not touch. */
+    private int size;
+
     Shelf(int key, String device, Duration lifetime) {
         this.key = key;
         this.device = device;
@@ -48,16 +50,17 @@ final class Shelf {
     }
 
     int size() {
-        return slots.size();
+        return size;
     }
 
     Shelved.Slot slot(int index) {
         return slots.get(index);
     }
 
-    /** The entry of a slot below {@link #DEPTH}, for which no slot is touched. */
+    /** The entry of a slot below {@link #DEPTH}, for which no slot is touched; null for one that was emptied. */
+    @Nullable
     Shelved rated(int index) {
-        return Objects.requireNonNull(rated[index]);
+        return rated[index];
     }
 
     int unpinned() {
@@ -77,7 +80,7 @@ final class Shelf {
         shelved.slots.add(slot);
         digest += shelved.entry.stamp();
         if (!shelved.entry.pinned()) mortal.add(slot);
-        int last = slots.size();
+        int last = size++;
         slots.add(slot);
         if (last < DEPTH && last == units.length) {
             units = Arrays.copyOf(units, Math.max(4, 2 * last));
@@ -100,7 +103,7 @@ final class Shelf {
         mortal.remove(slot);
         Shelved.Slot last = slots.removeLast();
         if (last != slot) place(last, slot.index);
-        if (slots.size() < DEPTH) rated[slots.size()] = null;
+        if (--size < DEPTH) rated[size] = null;
     }
 
     private void place(Shelved.Slot slot, int index) {
@@ -109,7 +112,7 @@ final class Shelf {
         if (index >= DEPTH) return;
         PackedVector vector = slot.shelved.entry.vector();
         for (int i = 0; i < HEAD; i++) heads[index * HEAD + i] = vector.component(i);
-        rated[index] = slot.shelved;
+        rated[index] = slot.shelved.entry.isEmpty() ? null : slot.shelved;
         units[index] = vector.unit();
         strengths[index] = strength(vector);
     }
@@ -122,22 +125,13 @@ final class Shelf {
     }
 
     /** The part of an entry's cosine that its largest components give. */
-    float estimate(int index, float[] along) {
-        float sum = 0;
-        for (int i = index * HEAD, end = i + HEAD; i < end; i++)
-            sum += along[PackedVector.direction(heads[i])] * PackedVector.magnitude(heads[i]);
-        return sum * units[index];
+    float estimate(int index, SoughtVector sought) {
+        return sought.product(heads, index * HEAD, HEAD, units[index]);
     }
 
-    /** Whether its largest components alone put an entry beyond any narrow reach; most often the first few do. */
-    boolean isFar(int index, float[] along) {
-        float distance = 0;
-        for (int i = index * HEAD, end = i + HEAD; i < end && heads[i] != 0; i++) {
-            float apart = along[PackedVector.direction(heads[i])] - PackedVector.magnitude(heads[i]) * units[index];
-            distance += apart * apart;
-            if (distance > NARROW_DISTANCE) return true;
-        }
-        return false;
+    /** Whether its largest components alone put an entry beyond any narrow reach. */
+    boolean isFar(int index, SoughtVector sought) {
+        return sought.isBeyond(NARROW_DISTANCE, heads, index * HEAD, HEAD, units[index]);
     }
 
     /** The leaves of the Merkle tree below this shelf. */

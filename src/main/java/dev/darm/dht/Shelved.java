@@ -21,7 +21,7 @@ final class Shelved {
     final DhtEntry entry;
     final List<Slot> slots = new ArrayList<>(1);
 
-    /** The last search that came across it. */
+    /** The last search that came across it on a common shelf. */
     long seenBy;
 
     Shelved(DhtEntry entry) {

@@ -1,6 +1,7 @@
 package dev.darm.dht;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /** The few numbers with the highest scores among those offered, the best first; of equal scores the earlier stays. */
 final class Shortlist {
@@ -16,6 +17,13 @@ final class Shortlist {
 
     boolean wants(float score) {
         return size < scores.length || score > scores[size - 1];
+    }
+
+    /** Whether a number with just that score is {@code such}. */
+    boolean has(float score, IntPredicate such) {
+        for (int at = size - 1; at >= 0 && scores[at] <= score; at--)
+            if (scores[at] == score && such.test(numbers[at])) return true;
+        return false;
     }
 
     void offer(int number, float score) {

@@ -3,8 +3,6 @@ package dev.darm.swarm;
 import dev.darm.actor.HostedActors;
 import dev.darm.swarm.life.Resident;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -13,7 +11,6 @@ final class Brood {
 
     private final SwarmAgent.Host host;
     private final HostedActors<SwarmAgent.Command> hosted;
-    private final Map<Resident, SwarmAgent> actors = new HashMap<>();
 
     Brood(HostGround ground, SwarmAgent.Host host) {
         this.host = host;
@@ -23,17 +20,12 @@ final class Brood {
     }
 
     void add(Resident agent) {
-        actors.put(agent, new SwarmAgent(host, agent, agent.state().memory()));
+        agent.attach(new SwarmAgent(host, agent, agent.state().memory()));
     }
 
-    /** For one that lives. */
+    /** For one that was added. One that has ended still answers what it was asked before. */
     void tell(Resident agent, SwarmAgent.Command command) {
-        hosted.tell(Objects.requireNonNull(actors.get(agent)), command);
-    }
-
-    /** It still answers what it was asked before. */
-    void end(Resident agent) {
-        actors.remove(agent);
+        hosted.tell((SwarmAgent) Objects.requireNonNull(agent.attachment()), command);
     }
 
     /** See {@link HostedActors#run}. */

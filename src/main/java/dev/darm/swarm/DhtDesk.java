@@ -2,6 +2,7 @@ package dev.darm.swarm;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
+import dev.darm.actor.Bundles;
 import dev.darm.codec.Hash;
 import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
@@ -9,6 +10,8 @@ import dev.darm.dht.KeySpace;
 import dev.darm.journal.DamagedLog;
 import dev.darm.swarm.answer.Lesson;
 import dev.darm.swarm.answer.SwarmRefusal;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +32,14 @@ final class DhtDesk {
 
     private final HostGround ground;
     private final KeySpace keys;
-    private final ActorRef<Dht.Found> found;
+    private final ActorRef<Dht.Findings> found;
     private final ActorRef<Dht.Stored> stored;
     private final Map<Long, Consumer<Optional<String>>> storing = new TreeMap<>();
     private final Map<Long, Consumer<SwarmReply>> scanning = new TreeMap<>();
+
+    /** Those that wait for others, for {@code darm.swarm.poll.linger}. */
+    private final List<Dht.Query> lingering = new ArrayList<>();
+
     private Optional<ActorRef<Dht.Command>> dht = Optional.empty();
     private SortedSet<String> online = new TreeSet<>();
     private int resting;
@@ -46,7 +53,7 @@ final class DhtDesk {
     DhtDesk(HostGround ground, long epoch, Charter charter) {
         this.ground = ground;
         this.keys = charter.keys();
-        this.found = ground.context().messageAdapter(Dht.Found.class, SwarmCommand.DhtFound::new);
+        this.found = ground.context().messageAdapter(Dht.Findings.class, SwarmCommand.DhtFound::new);
         this.stored = ground.context().messageAdapter(Dht.Stored.class, SwarmCommand.DhtStored::new);
         this.lessons =
                 charter.stage() == Charter.Stage.FILLING ? ground.folder().lessons(epoch) : List.of();
@@ -109,8 +116,22 @@ final class DhtDesk {
     }
 
     void find(long number, float[] vector, int most) {
-        if (dht.isEmpty()) found.tell(new Dht.Found(number, List.of(), false));
-        else tell(new Dht.Find(number, vector, most, found));
+        lingering.add(new Dht.Query(number, vector, most));
+        Duration linger = ground.settings().linger();
+        if (linger.isZero() || lingering.size() == Bundles.MOST) findLingering();
+        else if (lingering.size() == 1)
+            ground.context().scheduleOnce(linger, ground.context().getSelf(), SwarmCommand.Tick.LINGERED);
+    }
+
+    /** Has the DHT searched for all that wait. */
+    void findLingering() {
+        if (lingering.isEmpty()) return;
+        if (dht.isPresent()) tell(new Dht.Find(lingering, found));
+        else
+            found.tell(new Dht.Findings(lingering.stream()
+                    .map(query -> new Dht.Found(query.request(), List.of(), false))
+                    .toList()));
+        lingering.clear();
     }
 
     void store(List<DhtEntry> entries, Consumer<Optional<String>> failure) {

@@ -2,6 +2,7 @@ package dev.darm.swarm;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.eventstream.EventStream;
+import dev.darm.actor.Bundles;
 import dev.darm.dht.Dht;
 import dev.darm.dht.DhtEntry;
 import dev.darm.swarm.answer.PanelCore;
@@ -65,6 +66,9 @@ final class Hive {
     private final TreeMap<String, Census> censuses = new TreeMap<>();
     private final Chronicle chronicle = new Chronicle();
     private final Hands hands = new Hands();
+
+    /** None of them has more than some 6 kB. */
+    private final Bundles<PollMessage> ofPolls = new Bundles<>(small -> 0, PollMessage.Bundle::new);
 
     /** One sync serves all that waited in the mailbox. */
     private final List<Runnable> whenDurable = new ArrayList<>();
@@ -242,25 +246,32 @@ final class Hive {
         switch (said) {
             case SwarmCommand.Dividing dividing -> divisions.on(from, dividing.message());
             case SwarmCommand.Counted counted -> censuses.put(from, counted.census());
-            case SwarmCommand.Polling polling -> {
-                switch (polling.message()) {
-                    case PollMessage.Poll poll -> {
-                        if (charter.running()) panels.polled(from, poll);
-                        else hands.send(from, new PollMessage.Voices(poll.number(), List.of()));
-                    }
-                    case PollMessage.Voices voices ->
-                        polls.heard(from, voices, ground.world().nanoTime());
-                    case PollMessage.Judgement judgement -> panels.judged(from, judgement);
-                }
+            case SwarmCommand.Polling polling -> on(from, polling.message());
+        }
+    }
+
+    private void on(String from, PollMessage message) {
+        switch (message) {
+            case PollMessage.Bundle(List<PollMessage> messages) -> {
+                for (PollMessage one : messages) on(from, one);
             }
+            case PollMessage.Poll poll -> {
+                if (charter.running()) panels.polled(from, poll);
+                else hands.send(from, new PollMessage.Voices(poll.number(), List.of()));
+            }
+            case PollMessage.Voices voices ->
+                polls.heard(from, voices, ground.world().nanoTime());
+            case PollMessage.Judgement judgement -> panels.judged(from, judgement);
         }
     }
 
     void on(SwarmCommand.ForHive news) {
         switch (news) {
             case SwarmCommand.Tick tick -> on(tick);
-            case SwarmCommand.DhtFound(Dht.Found found) ->
-                polls.found(found, ground.world().nanoTime());
+            case SwarmCommand.DhtFound(Dht.Findings findings) -> {
+                for (Dht.Found found : findings.each())
+                    polls.found(found, ground.world().nanoTime());
+            }
             case SwarmCommand.DhtStored(Dht.Stored stored) -> dht.stored(stored);
             case SwarmCommand.DhtScanned(Dht.Scanned scanned) -> dht.scanned(scanned);
             case SwarmCommand.DhtCounted(Dht.Statistics statistics) -> table = Optional.of(statistics);
@@ -292,6 +303,7 @@ final class Hive {
             }
             // they work at the end of every message
             case AGENTS -> {}
+            case LINGERED -> dht.findLingering();
             case SYNC -> {
                 ground.folder().sync();
                 whenDurable.forEach(Runnable::run);
@@ -300,9 +312,15 @@ final class Hive {
         }
     }
 
-    /** Lets the agents work; returns after how long they have more to do. */
-    Optional<Duration> runAgents() {
-        return brood.run();
+    /** Ends the work on a message: the agents do theirs, and what it has for other nodes leaves. Returns after how long the agents have more to do. */
+    Optional<Duration> settle() {
+        Optional<Duration> more = brood.run();
+        ofPolls.flush(this::tell);
+        return more;
+    }
+
+    private void tell(String node, PollMessage message) {
+        ground.peers().tell(node, new SwarmCommand.Polling(ground.node(), epoch, message));
     }
 
     void save() {
@@ -375,7 +393,6 @@ final class Hive {
 
         @Override
         public void died(Resident agent) {
-            brood.end(agent);
             phenotypes.forget(agent.lineage());
         }
 
@@ -386,7 +403,7 @@ final class Hive {
 
         @Override
         public void send(String node, PollMessage message) {
-            ground.peers().tell(node, new SwarmCommand.Polling(ground.node(), epoch, message));
+            ofPolls.add(node, message, Hive.this::tell);
         }
 
         @Override

@@ -149,10 +149,11 @@ public sealed interface SwarmCommand {
         SAVE,
         CENSUS,
         AGENTS,
+        LINGERED,
         SYNC
     }
 
-    record DhtFound(Dht.Found found) implements ForHive {}
+    record DhtFound(Dht.Findings findings) implements ForHive {}
 
     record DhtStored(Dht.Stored stored) implements ForHive {}
 

@@ -148,7 +148,7 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
                 if (pupil != null && pupil.seed() == founder.heredity().seed()) onTrained(pupil, founder, keys);
             }
         }
-        if (hive != null) hive.runAgents().ifPresent(wait -> timers.startSingleTimer(SwarmCommand.Tick.AGENTS, wait));
+        if (hive != null) hive.settle().ifPresent(wait -> timers.startSingleTimer(SwarmCommand.Tick.AGENTS, wait));
         return this;
     }
 

@@ -19,6 +19,7 @@ public record SwarmSettings(
         Duration saveEvery,
         Duration censusEvery,
         PollSettings polls,
+        Duration linger,
         Start start) {
 
     static final int MOST_DEVICES = 10_000;
@@ -47,6 +48,7 @@ public record SwarmSettings(
         Checked poll = swarm.section("poll");
         Duration second = Duration.ofSeconds(1);
         Duration day = Duration.ofDays(1);
+        Duration deadline = poll.duration("deadline", second, Duration.ofSeconds(30));
         return new SwarmSettings(
                 swarm.integer("devices", 0, MOST_DEVICES),
                 swarm.integer("capacity", 1, MOST_CAPACITY),
@@ -56,11 +58,13 @@ public record SwarmSettings(
                 new PollSettings(
                         poll.integer("nodes", 1, 50),
                         poll.integer("agents", 1, PollSettings.MOST_AGENTS),
+                        poll.integer("candidates", 1, 64),
                         poll.integer("responses", 1, Slate.MOST),
                         poll.number("network-weight", 0.5, 100),
-                        poll.duration("deadline", second, Duration.ofSeconds(30)),
+                        deadline,
                         poll.integer("awaiting-feedback", 256, 1_000_000),
                         poll.flag("remember")),
+                poll.duration("linger", Duration.ZERO, deadline.dividedBy(3)),
                 start(swarm.section("start")));
     }
 

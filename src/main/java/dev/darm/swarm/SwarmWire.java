@@ -63,6 +63,7 @@ public final class SwarmWire implements WireTypes {
                 PollMessage.Judgement.class,
                 Census.class,
                 Census.Service.class,
-                Specimen.class);
+                Specimen.class,
+                PollMessage.Bundle.class);
     }
 }

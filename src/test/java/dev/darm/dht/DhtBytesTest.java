@@ -8,6 +8,7 @@ import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -45,20 +46,38 @@ class DhtBytesTest {
                 .containsExactly(1024, 5, 0, 1039, 1037, 1035, 1033);
     }
 
+    @Property(tries = 100)
+    void aVectorHasItsComponentsLargestFirstAndNoneThatRoundsToNothing(@ForAll long seed) {
+        Random random = new Random(seed);
+        float[] vector = new float[random.nextInt(1, 513)];
+        float[] values = {0, -0f, 1, -1, 0.5f, 0.001f};
+        for (int i = 0; i < vector.length; i++)
+            vector[i] = random.nextBoolean() ? values[random.nextInt(values.length)] : random.nextFloat(-1, 1);
+        vector[random.nextInt(vector.length)] = 1;
+        List<Integer> expected = IntStream.range(0, vector.length)
+                .mapToObj(i -> Math.round(Math.abs(vector[i]) * 63) * 1024 + 2 * i + (vector[i] < 0 ? 1 : 0))
+                .filter(component -> component >= 1024)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+
+        PackedVector packed = PackedVector.of(vector);
+
+        assertThat(IntStream.range(0, packed.size()).map(packed::component)).isEqualTo(expected);
+    }
+
     @Property(tries = 50)
     void anEntryIsReadAsItWasWrittenAndKeepsItsCosines(@ForAll long seed) {
         Random random = new Random(seed);
         float[] one = DhtSamples.vector("Who founded " + DhtSamples.place(random.nextInt(500)));
         float[] other = DhtSamples.vector(DhtSamples.place(random.nextInt(500)) + " was founded in " + seed);
         DhtEntry entry = entry(one, random.nextInt(4097), random.nextDouble());
-        float[] along = new float[PackedVector.DIRECTIONS];
-        PackedVector.of(other).spread(along);
+        SoughtVector sought = new SoughtVector().set(PackedVector.of(other));
 
         DhtEntry read = ByteReader.readAll(entry.bytes(), DhtEntry::read);
 
         assertThat(read).isEqualTo(entry);
         assertThat(entry.supersedes(read)).isFalse();
-        assertThat((double) read.vector().cosine(along))
+        assertThat((double) sought.cosine(read.vector()))
                 .isCloseTo(
                         IntStream.range(0, 512)
                                 .mapToDouble(i -> one[i] * other[i])

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -71,13 +72,12 @@ class DhtCoreTest {
         DhtNet net = new DhtNet(DhtSamples.keys(sentences(50)), "", 5).startAll(1);
         List<DhtEntry> all = taught(sentences(50));
         net.put("n0", all);
-        float[] along = new float[PackedVector.DIRECTIONS];
 
         for (int i = 0; i < 100; i++) {
             float[] question = vector("Which long winding road leads north towards " + DhtSamples.place(i) + "shire?");
-            PackedVector.of(question).spread(along);
+            SoughtVector sought = new SoughtVector().set(PackedVector.of(question));
             List<Double> exact = all.stream()
-                    .map(entry -> (double) entry.vector().cosine(along))
+                    .map(entry -> (double) sought.cosine(entry.vector()))
                     .filter(cosine -> cosine >= 0.09999)
                     .sorted(Comparator.reverseOrder())
                     .limit(8)
@@ -339,14 +339,77 @@ class DhtCoreTest {
                 .allMatch(Match::pinned);
     }
 
+    private static String withoutTheKey(DhtNet net) {
+        return net.cluster.stream()
+                .filter(node -> net.core(node).host().owned(KEY).isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void ofAKeyThatIsNotAtHandOneOwnerSearchesAndAnotherVouchesByItsDigest() {
+        DhtNet net = net("", 4, 1);
+        net.put("n0", List.of(ASKED));
+        net.pass(1);
+        List<Seen> replies = new ArrayList<>();
+        net.loses = (to, message) -> message instanceof Seen seen && !replies.add(seen);
+
+        assertThat(ids(net.find(withoutTheKey(net), QUESTION))).containsExactly(ASKED.id());
+
+        assertThat(replies).map(seen -> seen.neighbours().size()).containsExactlyInAnyOrder(1, 0);
+        assertThat(net.core(withoutTheKey(net)).statistics().hops()).isEqualTo(1);
+    }
+
+    @Property(tries = 30)
+    void aDigestCountsForNothingUntilItsShelfWasSearchedWhoeverIsBehindAndWhateverIsLost(@ForAll long seed) {
+        Random random = new Random(seed);
+        DhtNet net = net("", 4, 1);
+        String asker = withoutTheKey(net);
+        String behind = net.core(asker).host().nodesOf(KEY).get(random.nextInt(3));
+        net.loses = (to, message) -> to.equals(behind) && message instanceof Write;
+        assertThat(net.put(asker, List.of(ASKED))).isEmpty();
+        net.loses = (to, message) -> message instanceof Write
+                || message instanceof Copies
+                || message instanceof Seen && random.nextInt(4) == 0;
+
+        List<Found> complete = Stream.generate(() -> net.find(asker, QUESTION))
+                .limit(12)
+                .filter(Found::complete)
+                .toList();
+
+        assertThat(net.holders(ASKED, KEY)).hasSize(2);
+        assertThat(complete).isNotEmpty().allSatisfy(found -> assertThat(ids(found))
+                .containsExactly(ASKED.id()));
+    }
+
+    @Test
+    void queriesThatAreAskedTogetherShareTheirMessagesAndFindWhatEachFindsAlone() {
+        DhtNet net = net("", 4, 25);
+        net.put("n0", taught(sentences(300)));
+        net.pass(1);
+        List<Dht.Query> queries = new ArrayList<>();
+        for (int i = 0; i < 30; i++)
+            queries.add(new Dht.Query(i, vector("Who looks after " + DhtSamples.place(i) + "?"), i == 7 ? 0 : 8));
+        List<DhtMessage> sent = new ArrayList<>();
+        net.loses = (to, message) -> !sent.add(message);
+
+        List<Found> together = net.findEach("n1", queries);
+
+        assertThat(sent).hasSize(6).hasOnlyElementsOfType(DhtMessage.Bundle.class);
+        assertThat(together).map(Found::request).isSorted().hasSize(30);
+        assertThat(together.get(7)).as("refused").isEqualTo(new Found(7, List.of(), false));
+        for (int i = 8; i < 30; i++)
+            assertThat(ids(together.get(i)))
+                    .isNotEmpty()
+                    .isEqualTo(ids(net.find("n1", queries.get(i).vector())));
+        assertThat(net.findEach("n1", List.of())).isEmpty();
+    }
+
     @Test
     void aHotKeyIsCopiedToWhoAsksSparesItsOwnersTheSearchAndIsNeverStale() {
         DhtNet net = net("hot-finds = 10", 4, 1);
         net.put("n0", List.of(ASKED));
-        String asker = net.cluster.stream()
-                .filter(node -> net.core(node).host().owned(KEY).isEmpty())
-                .findFirst()
-                .orElseThrow();
+        String asker = withoutTheKey(net);
         for (int i = 0; i < 10; i++) net.find(asker, QUESTION);
         net.pass(60);
 

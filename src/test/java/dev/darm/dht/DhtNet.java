@@ -189,6 +189,10 @@ final class DhtNet {
                 core -> core.find(vector, 8, (matches, complete) -> done.accept(new Found(0, matches, complete)))));
     }
 
+    List<Found> findEach(String node, List<Dht.Query> queries) {
+        return await(done -> step(node, core -> core.find(queries, done)));
+    }
+
     /** The devices that are on and have this version durably under {@code key}. */
     List<String> holders(DhtEntry entry, int key) {
         List<String> holders = new ArrayList<>();

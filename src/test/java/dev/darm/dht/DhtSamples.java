@@ -112,7 +112,9 @@ public final class DhtSamples {
                         new Offer(List.of(root), List.of(7)),
                         new Pull(3, root, leaves, Hash.ZERO),
                         new Copies(3, List.of(entry), Optional.of(Hash.ZERO), false),
-                        new Taken(root, "beta/2"))
+                        new Taken(root, "beta/2"),
+                        new DhtMessage.Bundle(
+                                List.of(new Read(2, entry.vector(), 8, digests), new Seen(3, digests, List.of()))))
                 .<WireMessage>map(message -> new Dht.FromPeer("beta", 1, message))
                 .toList();
     }

@@ -51,10 +51,9 @@ class DhtSimTest {
             names.forEach(cluster::restart);
             cluster.awaitMembers(3, PATIENCE).run(Duration.ofSeconds(8));
 
-            Found found = ask(
-                    cluster,
-                    "n1",
-                    replyTo -> new Dht.Find(2, DhtSamples.vector("Who looks after Pelwick?"), 4, replyTo));
+            Dht.Query query = new Dht.Query(2, DhtSamples.vector("Who looks after Pelwick?"), 4);
+            Dht.Findings findings = ask(cluster, "n1", replyTo -> new Dht.Find(List.of(query), replyTo));
+            Found found = findings.each().getFirst();
             assertThat(found.complete()).isTrue();
             assertThat(found.matches())
                     .map(Match::id)

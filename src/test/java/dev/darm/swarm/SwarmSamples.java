@@ -70,7 +70,10 @@ public final class SwarmSamples {
                         new Slate(List.of(new Slate.Choice(ResponseVector.of(vector), 0.4))),
                         3),
                 new PollMessage.Voices(1, List.of(new PollMessage.Voice(lineage.id(), 0, 0.75))),
-                new PollMessage.Judgement(1, 0, true, "mills"))) all.add(new SwarmCommand.Polling("beta", 7, message));
+                new PollMessage.Judgement(1, 0, true, "mills"),
+                new PollMessage.Bundle(
+                        List.of(new PollMessage.Voices(1, List.of()), new PollMessage.Voices(2, List.of())))))
+            all.add(new SwarmCommand.Polling("beta", 7, message));
         return all;
     }
 }

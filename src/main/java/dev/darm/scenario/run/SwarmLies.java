@@ -56,8 +56,8 @@ final class SwarmLies implements Wiring.Tampering {
 
     private List<SwarmCommand.OfEpoch> instead(SwarmCommand.OfEpoch said) {
         return switch (said) {
-            case SwarmCommand.Polling(String from, long epoch, PollMessage.Voices voices)
-            when liars.answers().contains(from) -> List.of(new SwarmCommand.Polling(from, epoch, wrong(voices)));
+            case SwarmCommand.Polling(String from, long epoch, PollMessage message)
+            when liars.answers().contains(from) -> List.of(new SwarmCommand.Polling(from, epoch, wrong(message)));
             case SwarmCommand.Dividing(String from, long epoch, DivisionMessage.Offer _)
             when liars.children().contains(from) ->
                 Stream.concat(
@@ -72,7 +72,16 @@ final class SwarmLies implements Wiring.Tampering {
         };
     }
 
-    private static PollMessage.Voices wrong(PollMessage.Voices said) {
+    private static PollMessage wrong(PollMessage message) {
+        return switch (message) {
+            case PollMessage.Voices voices -> wrongVoices(voices);
+            case PollMessage.Bundle(List<PollMessage> messages) ->
+                new PollMessage.Bundle(messages.stream().map(SwarmLies::wrong).toList());
+            case PollMessage.Poll _, PollMessage.Judgement _ -> message;
+        };
+    }
+
+    private static PollMessage.Voices wrongVoices(PollMessage.Voices said) {
         return new PollMessage.Voices(
                 said.number(),
                 said.voices().stream()

@@ -52,6 +52,7 @@ public final class PanelCore {
     private final DivisionCore divisions;
     private final Phenotypes phenotypes;
     private final Complaints complaints;
+    private final int candidates;
     private final int mostKept;
     private final Hands hands;
 
@@ -69,6 +70,7 @@ public final class PanelCore {
         this.divisions = divisions;
         this.phenotypes = phenotypes;
         this.complaints = complaints;
+        this.candidates = settings.candidates();
         this.mostKept = settings.awaitingFeedback() * settings.nodes();
         this.hands = hands;
     }
@@ -81,7 +83,7 @@ public final class PanelCore {
                     "a poll of " + poll.seats() + " agents; expected a new one, of 1 to " + PollSettings.MOST_AGENTS);
             return;
         }
-        List<Resident> agents = colonies.ask(poll.question(), poll.seats());
+        List<Resident> agents = colonies.ask(poll.question(), poll.seats(), candidates);
         if (agents.isEmpty()) {
             hands.send(from, new PollMessage.Voices(poll.number(), List.of()));
             return;
@@ -115,8 +117,7 @@ public final class PanelCore {
         Sitting sitting = of(seat.asker()).get(seat.number());
         if (sitting == null || seat.index() >= sitting.voices.length || sitting.voices[seat.index()] != null) return;
         Resident agent = sitting.agents.get(seat.index());
-        sitting.voices[seat.index()] = new PollMessage.Voice(
-                agent.lineage().id(), choice, agent.career().fitness());
+        sitting.voices[seat.index()] = new PollMessage.Voice(agent.lineage().id(), choice, agent.fitness());
         if (--sitting.awaited == 0)
             hands.send(seat.asker(), new PollMessage.Voices(seat.number(), List.of(sitting.voices)));
     }
@@ -135,7 +136,7 @@ public final class PanelCore {
             Resident agent = sitting.agents.get(i);
             if (!agent.lives()) continue;
             double reward = judgement.reward(sitting.voices[i].choice());
-            hands.teach(agent, sitting.question, reward - agent.career().fitness());
+            hands.teach(agent, sitting.question, reward - agent.fitness());
             colonies.reward(agent, reward, topic);
         }
     }

@@ -1,5 +1,7 @@
 package dev.darm.swarm.answer;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
@@ -188,8 +190,8 @@ public final class PollCore {
         }
         poll.seats = Math.ceilDiv(settings.agents(), nodes.size());
         poll.awaited.addAll(nodes);
-        PollMessage message =
-                new PollMessage.Poll(poll.number, poll.vector, poll.slate(settings.networkWeight()), poll.seats);
+        poll.slate = poll.slate(settings.networkWeight());
+        PollMessage message = new PollMessage.Poll(poll.number, poll.vector, poll.slate, poll.seats);
         for (String node : nodes) hands.send(node, message);
     }
 
@@ -237,7 +239,9 @@ public final class PollCore {
         double[] weights = weights(poll);
         int agents = 0;
         for (List<PollMessage.Voice> voices : poll.voices.values()) agents += voices.size();
-        poll.answer = poll.slate(settings.networkWeight()).median(weights);
+        poll.answer = requireNonNull(poll.slate).median(weights);
+        double similarity = poll.similarity(poll.responses.get(poll.answer));
+        poll.answered();
         String id = SwarmAnswer.id(self, poll.number);
         given.put(id, poll);
         if (given.size() > settings.awaitingFeedback()) given.pollFirstEntry();
@@ -250,7 +254,7 @@ public final class PollCore {
                         lesson.text(),
                         lesson.topic(),
                         lesson.headingWithout(forgotten),
-                        poll.similarity(poll.responses.get(poll.answer)),
+                        similarity,
                         agreement,
                         agents,
                         poll.voices.size(),

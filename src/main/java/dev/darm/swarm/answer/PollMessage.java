@@ -1,5 +1,6 @@
 package dev.darm.swarm.answer;
 
+import dev.darm.actor.Bundles;
 import dev.darm.swarm.genome.QuestionVector;
 import java.util.List;
 
@@ -8,6 +9,13 @@ public sealed interface PollMessage {
 
     /** So many agents are to choose. */
     record Poll(long number, QuestionVector question, Slate slate, int seats) implements PollMessage {}
+
+    /** The messages on several questions, to be taken in their order. */
+    record Bundle(List<PollMessage> messages) implements PollMessage {
+        public Bundle {
+            messages = Bundles.checked(messages, Bundle.class);
+        }
+    }
 
     /** Their choices. */
     record Voices(long number, List<Voice> voices) implements PollMessage {}

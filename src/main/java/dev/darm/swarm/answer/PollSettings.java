@@ -7,6 +7,7 @@ import java.time.Duration;
  *
  * @param nodes that are polled
  * @param agents that answer, on all of them together
+ * @param candidates that are drawn for each of their seats
  * @param responses that are read from the DHT
  * @param networkWeight of an agent's own response in its choice, where the similarity of the words has 1
  * @param deadline for the whole answer
@@ -16,6 +17,7 @@ import java.time.Duration;
 public record PollSettings(
         int nodes,
         int agents,
+        int candidates,
         int responses,
         double networkWeight,
         Duration deadline,

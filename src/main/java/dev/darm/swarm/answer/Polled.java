@@ -55,7 +55,13 @@ final class Polled {
 
     private final Map<String, Double> similar = new HashMap<>();
     int seats;
+
+    /** The index of the response that was given, among those of the slate. */
     int answer;
+
+    /** The responses as the agents see them; null before the poll, and after the answer. */
+    @Nullable
+    Slate slate;
 
     /** The words of users that this node had stored when it was asked. */
     long storedBefore;
@@ -115,9 +121,18 @@ final class Polled {
         return Instant.ofEpochMilli(Math.max(now.toEpochMilli(), last.toEpochMilli() + 1));
     }
 
-    /** The one that was given. */
+    /** Keeps of the responses only the one that was given: feedback needs no other, and thousands of polls wait for it. */
+    void answered() {
+        StoredResponse given = responses.get(answer);
+        responses.clear();
+        responses.add(given);
+        similar.clear();
+        slate = null;
+    }
+
+    /** The one that was given, once it is {@link #answered}. */
     Lesson lesson() {
-        return responses.get(answer).lesson();
+        return responses.getFirst().lesson();
     }
 
     private static List<String> words(String question) {
@@ -174,7 +189,7 @@ final class Polled {
 
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
     DhtEntry entry(boolean liked, Instant now) {
-        StoredResponse given = responses.get(answer);
+        StoredResponse given = responses.getFirst();
         long agent = voices.values().stream()
                 .flatMap(List::stream)
                 .filter(voice -> voice.choice() == answer)

@@ -66,7 +66,7 @@ public record Census(
         double sum = 0;
         for (Colony colony : colonies.all())
             for (Resident agent : colony.residents()) {
-                double fitness = agent.career().fitness();
+                double fitness = agent.fitness();
                 sum += fitness;
                 generations += agent.lineage().generation();
                 histogram[Math.min(BINS - 1, (int) (fitness * BINS))]++;

@@ -76,10 +76,6 @@ public record Career(double fitness, long judged, long counter, int children, lo
         return new Career(fitness, judged, counter, children, age, niche, lead);
     }
 
-    Career asked(long age) {
-        return new Career(fitness, judged, counter + 1, children, age, niche, lead);
-    }
-
     Career divided() {
         return new Career(fitness, judged, 0, children + 1, usedAt, niche, lead);
     }

@@ -173,13 +173,20 @@ public final class Colonies {
         if (!births.isEmpty()) happen(List.copyOf(births.values()));
     }
 
-    /** Draws agents of one device that is on to answer a question, and counts it for them; none when no such device has any. */
-    public List<Resident> ask(QuestionVector question, int seats) {
+    /**
+     * Draws agents of one device that is on to answer a question, and counts it for them; none when no such device has any.
+     *
+     * @param candidates for each seat, 1 or more: the one whose memory fits the question best takes it
+     */
+    public List<Resident> ask(QuestionVector question, int seats, int candidates) {
         int first = online.isEmpty() ? 0 : random.nextInt(online.size());
         for (int i = 0; i < online.size(); i++) {
             Colony colony = online.get((first + i) % online.size());
-            List<Resident> panel = colony.panel(question, seats, random);
-            for (Resident agent : panel) update(agent, agent.career.asked(colony.age));
+            List<Resident> panel = colony.panel(question, seats, candidates, random);
+            for (Resident agent : panel) {
+                agent.asked(colony.age);
+                changed(agent);
+            }
             if (!panel.isEmpty()) return panel;
         }
         return List.of();
@@ -187,7 +194,9 @@ public final class Colonies {
 
     /** Gives an agent a reward of 0 to 1 for an answer on a topic. */
     public void reward(Resident agent, double reward, String topic) {
-        if (agent.lives()) update(agent, agent.career.rewarded(reward, topic, rules.fitnessDecay()));
+        if (!agent.lives()) return;
+        agent.colony().update(agent, agent.career().rewarded(reward, topic, rules.fitnessDecay()));
+        changed(agent);
     }
 
     /** Notes the memory that an agent has now. */
@@ -195,11 +204,10 @@ public final class Colonies {
         if (!agent.lives()) return;
         agent.memory = memory;
         agent.memoryUnsaved = true;
-        update(agent, agent.career);
+        changed(agent);
     }
 
-    private void update(Resident agent, Career career) {
-        agent.colony().update(agent, career);
+    private void changed(Resident agent) {
         if (!agent.careerUnsaved) unsaved.add(agent);
         agent.careerUnsaved = true;
     }
@@ -235,7 +243,7 @@ public final class Colonies {
                         .map(agent -> agent.memoryUnsaved
                                 ? saved(agent)
                                 : new LifeEvent.Worked(
-                                        agent.colony().device(), agent.lineage().id(), agent.career)),
+                                        agent.colony().device(), agent.lineage().id(), agent.career())),
                 counts()));
         for (Resident agent : unsaved) {
             agent.careerUnsaved = false;

@@ -16,9 +16,6 @@ import java.util.random.RandomGenerator;
 /** The agents of one device. To draw, add or end one costs about the same however many there are. */
 public final class Colony {
 
-    /** For each seat of a panel so many agents are drawn; the one whose memory fits the question best takes it. */
-    private static final int DRAWN_FOR_A_SEAT = 3;
-
     /** Of so many that are drawn the least fit gives way to a child (tournament selection). */
     private static final int DRAWN_TO_GIVE_WAY = 4;
 
@@ -93,8 +90,8 @@ public final class Colony {
     }
 
     void update(Resident resident, Career career) {
-        fitnessSum += career.fitness() - resident.career.fitness();
-        resident.career = career;
+        fitnessSum += career.fitness() - resident.fitness();
+        resident.careerIs(career);
     }
 
     void remove(Resident resident) {
@@ -109,7 +106,7 @@ public final class Colony {
     }
 
     private void count(Resident resident, int change) {
-        fitnessSum += change * resident.career.fitness();
+        fitnessSum += change * resident.fitness();
         kept.replaceAll((lineage, living) -> resident.lineage().descendsFrom(lineage) ? living + change : living);
     }
 
@@ -128,21 +125,21 @@ public final class Colony {
         return !resident.dividing;
     }
 
-    /** Up to {@code seats} different agents to answer a question. */
-    List<Resident> panel(QuestionVector question, int seats, RandomGenerator random) {
+    /** Up to {@code seats} different agents to answer a question. For each seat {@code candidates} are drawn; the one whose memory fits the question best takes it. */
+    List<Resident> panel(QuestionVector question, int seats, int candidates, RandomGenerator random) {
         if (residents.size() <= seats) return List.copyOf(residents);
         List<Resident> panel = new ArrayList<>(seats);
         while (panel.size() < seats) {
             // for all open seats at once: in a large swarm no agent is in a cache of the processor, and so the waits
             // overlap
-            Resident[] drawn = new Resident[DRAWN_FOR_A_SEAT * (seats - panel.size())];
+            Resident[] drawn = new Resident[candidates * (seats - panel.size())];
             for (int i = 0; i < drawn.length; i++) drawn[i] = residents.get(random.nextInt(residents.size()));
             MemoryVector[] memories = new MemoryVector[drawn.length];
             for (int i = 0; i < drawn.length; i++) memories[i] = drawn[i].memory;
             float[] affinities = MemoryVector.affinities(question, memories);
-            for (int first = 0; first < drawn.length; first += DRAWN_FOR_A_SEAT) {
+            for (int first = 0; first < drawn.length; first += candidates) {
                 int best = -1;
-                for (int i = first; i < first + DRAWN_FOR_A_SEAT; i++)
+                for (int i = first; i < first + candidates; i++)
                     if ((best < 0 || affinities[i] > affinities[best]) && !panel.contains(drawn[i])) best = i;
                 if (best >= 0) panel.add(drawn[best]);
             }
@@ -157,7 +154,7 @@ public final class Colony {
             drawn.add(residents.get(random.nextInt(residents.size())));
         return drawn.stream()
                 .filter(this::mayEnd)
-                .min(Comparator.comparingDouble(one -> one.career.fitness()))
+                .min(Comparator.comparingDouble(Resident::fitness))
                 .or(() -> residents.stream().filter(this::mayEnd).findFirst());
     }
 
@@ -165,6 +162,7 @@ public final class Colony {
     Optional<Resident> nextIfUnused(long seconds) {
         if (residents.size() < 2) return Optional.empty();
         swept = (swept + 1) % residents.size();
-        return Optional.of(residents.get(swept)).filter(one -> age - one.career.usedAt() > seconds && mayEnd(one));
+        return Optional.of(residents.get(swept))
+                .filter(one -> age - one.career().usedAt() > seconds && mayEnd(one));
     }
 }

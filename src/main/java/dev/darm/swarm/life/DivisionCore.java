@@ -83,17 +83,17 @@ public final class DivisionCore {
     /** Begins the division of an agent, if it is due and some node takes a child. */
     public void divideIfDue(Resident parent) {
         if (!parent.lives() || parent.dividing || attempts.size() >= MOST_UNDER_WAY) return;
-        if (!colonies.rules().isDue(parent.career, parent.colony().meanFitness())) return;
-        if (parent.lineage().isLast() || parent.career.children() == Integer.MAX_VALUE) return;
+        if (!colonies.rules()
+                .isDue(parent.counter(), parent.fitness(), parent.colony().meanFitness())) return;
+        if (parent.lineage().isLast() || parent.career().children() == Integer.MAX_VALUE) return;
         broker.nodeForChild().ifPresent(node -> {
             long attempt = random.nextLong();
             parent.dividing = true;
             attempts.put(attempt, new Attempt(parent, node, ticks));
-            Lineage child = parent.lineage().child(parent.career.children() + 1);
+            Lineage child = parent.lineage().child(parent.career().children() + 1);
             post.send(
                     node,
-                    new DivisionMessage.Offer(
-                            attempt, parent.lineage().id(), child, parent.memory, parent.career.fitness()));
+                    new DivisionMessage.Offer(attempt, parent.lineage().id(), child, parent.memory, parent.fitness()));
         });
     }
 
@@ -149,7 +149,9 @@ public final class DivisionCore {
                 .ifPresent(parent -> {
                     colonies.happen(List.of(
                             new LifeEvent.Worked(
-                                    parent.colony().device(), parent.lineage().id(), parent.career.divided()),
+                                    parent.colony().device(),
+                                    parent.lineage().id(),
+                                    parent.career().divided()),
                             new LifeEvent.Decided(attempt, from)));
                     broker.divided();
                 });

@@ -54,8 +54,8 @@ public record LifeRules(long threshold, int fitnessDecay, double selection, Dura
         return Math.clamp(StrictMath.pow(1 + selection, 100 * (fitness - mean)), SLOWEST, FASTEST);
     }
 
-    /** Whether an agent has answered enough to divide. */
-    boolean isDue(Career career, double mean) {
-        return career.counter() * FASTEST >= threshold && career.counter() * pace(career.fitness(), mean) >= threshold;
+    /** Whether an agent that has answered {@code counter} questions is to divide. */
+    boolean isDue(long counter, double fitness, double mean) {
+        return counter * FASTEST >= threshold && counter * pace(fitness, mean) >= threshold;
     }
 }

@@ -2,6 +2,7 @@ package dev.darm.swarm.life;
 
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.MemoryVector;
+import org.jspecify.annotations.Nullable;
 
 /** An agent as its colony knows it. Only the colony changes it. */
 public final class Resident {
@@ -9,7 +10,18 @@ public final class Resident {
     private final Colony colony;
     private final Lineage lineage;
     MemoryVector memory;
-    Career career;
+
+    // Its career, which changes with each question. As a record of its own that would be a million objects for the
+    // collector to carry into the old generation.
+    private double fitness;
+    private long judged;
+    private long counter;
+    private int children;
+    private long usedAt;
+    private String niche = "";
+    private int lead;
+
+    private @Nullable Object attachment;
 
     /** Its index in the colony; -1 when it has ended. */
     int place;
@@ -22,7 +34,7 @@ public final class Resident {
         this.colony = colony;
         this.lineage = state.lineage();
         this.memory = state.memory();
-        this.career = state.career();
+        careerIs(state.career());
         this.place = place;
     }
 
@@ -35,7 +47,42 @@ public final class Resident {
     }
 
     public Career career() {
-        return career;
+        return new Career(fitness, judged, counter, children, usedAt, niche, lead);
+    }
+
+    void careerIs(Career career) {
+        fitness = career.fitness();
+        judged = career.judged();
+        counter = career.counter();
+        children = career.children();
+        usedAt = career.usedAt();
+        niche = career.niche();
+        lead = career.lead();
+    }
+
+    /** Counts a question, at that age of its colony. */
+    void asked(long age) {
+        counter++;
+        usedAt = age;
+    }
+
+    /** That of its {@link #career}, 0 to 1. */
+    public double fitness() {
+        return fitness;
+    }
+
+    /** The questions since its birth or its last division. */
+    long counter() {
+        return counter;
+    }
+
+    /** Whatever its {@linkplain Colonies.Keeper keeper} has attached, so as not to look for it among all; null before that. */
+    public @Nullable Object attachment() {
+        return attachment;
+    }
+
+    public void attach(Object kept) {
+        attachment = kept;
     }
 
     public boolean lives() {
@@ -43,17 +90,6 @@ public final class Resident {
     }
 
     public AgentState state() {
-        return new AgentState(lineage, memory, career);
-    }
-
-    /** By the lineage, for in a simulated run all objects have one identity hash code. */
-    @Override
-    public int hashCode() {
-        return lineage.hashCode();
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return this == other;
+        return new AgentState(lineage, memory, career());
     }
 }

@@ -31,7 +31,7 @@ final class ShippedRuns {
 
     /** Those that {@link DeploymentsSimTest}, {@link TeamsSimTest}, {@link AdaptersSimTest} and {@link SwarmSimTest} run, and the million agents, for which the heap of a test is too small. */
     private static final Pattern ELSEWHERE = Pattern.compile(
-            "(home-lab|off-grid|two-sites|kubernetes|teams|team-training|router-teaching|adapter-poisoning|(v4|v5|v9|v10)-.*|swarm-evolution|swarm-liars|swarm-1m)\\.conf");
+            "(home-lab|off-grid|two-sites|kubernetes|teams|team-training|router-teaching|adapter-poisoning|(v4|v5|v9|v10)-.*|swarm-evolution|swarm-niches|swarm-liars|swarm-1m)\\.conf");
 
     /** These run twice to their end. Of the others a second run goes through the first quarter only, unless the tests are {@link Thorough}. */
     private static final Set<String> WHOLE_AGAIN = Set.of("byzantine-minority", "power-loss");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.scenario.Scenario;
+import dev.darm.scenario.report.RunSummary;
 import dev.darm.scenario.report.SwarmSummary;
+import dev.darm.swarm.census.Niche;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +50,48 @@ class SwarmSimTest {
         assertThat(swarm.madeUpAtMost()).isGreaterThan(0.1);
         assertThat(swarm.madeUpAtLast()).isLessThan(0.03);
         assertThat((double) swarm.right() / swarm.asked()).isGreaterThan(0.95);
+    }
+
+    @Test
+    void lineagesKeepToTopicsOfTheirOwnAndTogetherAnswerWhatNoneCouldGuess() {
+        SwarmSummary swarm = run("swarm-niches.conf", 1);
+
+        assertThat(swarm.specialisation().kin() - swarm.specialisation().chance())
+                .isGreaterThan(0.3);
+        assertThat(swarm.niches()).map(Niche::lineage).doesNotHaveDuplicates().hasSize(4);
+        assertThat(swarm.atLast()).as("where guessing gets 0.25").isGreaterThan(0.55);
+    }
+
+    @Test
+    void questionsThatLingerShareMessagesAndAreAnsweredBesideALiarAndThroughACrash(@TempDir Path folder)
+            throws IOException {
+        String swarm = """
+                places = 80, other-words = 0, questions = 2000, from = 30 s, feedback = 0.05
+                settings { devices = 5, start { agents = 400, steps = 20 } }
+                liars { answers = [n4], children = [], until = 1 m }
+                """;
+        String more = "duration = 70 s\ntimeline = [{ at = 58 s, fault = crash, nodes = n2, for = 5 s }]";
+
+        RunResult atOnce = Simulation.run(scenario(folder, "4", swarm, more), 1, RunOptions.quiet());
+        RunResult result = Simulation.run(
+                scenario(folder, "4", swarm + "settings.poll.linger = 500 ms", more), 1, RunOptions.quiet());
+
+        assertThat(result.violation()).isEmpty();
+        SwarmSummary seen = Objects.requireNonNull(result.summary().swarm());
+        assertThat(seen.answered()).isGreaterThan(1950);
+        assertThat((double) seen.right() / seen.answered()).isGreaterThan(0.9);
+        assertThat(seen.meanLatencyMs()).isBetween(200.0, 600.0);
+        assertThat(messages(atOnce) - messages(result))
+                .as("of some eight a question")
+                .isGreaterThan(6 * 2000);
+        assertThatThrownBy(() -> scenario(folder, "1", "questions = 1, settings.poll.linger = 2 s", ""))
+                .hasMessageContaining("linger");
+    }
+
+    private static long messages(RunResult run) {
+        return run.summary().links().stream()
+                .mapToLong(RunSummary.Link::messages)
+                .sum();
     }
 
     private static Scenario scenario(Path folder, String nodes, String swarm, String more) throws IOException {

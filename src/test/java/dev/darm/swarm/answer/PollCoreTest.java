@@ -85,7 +85,7 @@ class PollCoreTest {
         broker.inReach(Set.of("b", "c"));
         for (String node : List.of("a", "b", "c")) broker.heard(node, new Vacancy(9, 9, 9, 0, 1));
         core = new PollCore(
-                "a", 0, new PollSettings(3, 3, 8, 0.5, DEADLINE, 10, true), broker, complaints, new Around());
+                "a", 0, new PollSettings(3, 3, 3, 8, 0.5, DEADLINE, 10, true), broker, complaints, new Around());
     }
 
     private void ask(List<String> found, boolean complete) {

@@ -39,8 +39,8 @@ class ColoniesTest {
         assertThat(List.of(
                         rules.pace(1, 0), rules.pace(0, 1), TestNode.rules(1, 0).pace(1, 0)))
                 .containsExactly(4.0, 1.0 / 16, 1.0);
-        assertThat(rules.isDue(new Career(0.61, 0, 9090, 0, 0, "", 0), 0.6)).isFalse();
-        assertThat(rules.isDue(new Career(0.61, 0, 9091, 0, 0, "", 0), 0.6)).isTrue();
+        assertThat(rules.isDue(9090, 0.61, 0.6)).isFalse();
+        assertThat(rules.isDue(9091, 0.61, 0.6)).isTrue();
     }
 
     @Property(tries = 200)
@@ -68,7 +68,7 @@ class ColoniesTest {
         }
         SplittableRandom random = new SplittableRandom(seed);
 
-        assertThat(colony.panel(question, 3, random)).isEqualTo(plain);
+        assertThat(colony.panel(question, 3, 3, random)).isEqualTo(plain);
         assertThat(random.nextLong()).isEqualTo(plainly.nextLong());
     }
 
@@ -87,7 +87,7 @@ class ColoniesTest {
         node.colonies.keep(List.of(Lineage.of(77)));
         node.colonies.age(3600);
         assertThat(node.agents()).hasSize(33);
-        List<Resident> used = node.colonies.ask(TestNode.QUESTION, 2);
+        List<Resident> used = node.colonies.ask(TestNode.QUESTION, 2, 3);
 
         for (int i = 0; i < 600; i++) node.colonies.age(5);
 
@@ -132,7 +132,7 @@ class ColoniesTest {
             public void send(String to, PollMessage message) {}
         };
         PanelCore panels = new PanelCore(
-                new PollSettings(3, 3, 8, 0.5, Duration.ofSeconds(3), 10, true),
+                new PollSettings(3, 3, 3, 8, 0.5, Duration.ofSeconds(3), 10, true),
                 node.colonies,
                 node.divisions,
                 new Phenotypes(
@@ -174,7 +174,7 @@ class ColoniesTest {
                 List.of(new AgentState(
                         longest, MemoryVector.BLANK, new Career(1, Long.MAX_VALUE, Long.MAX_VALUE, 0, 0, "", 0))));
 
-        Resident agent = node.colonies.ask(TestNode.QUESTION, 1).getFirst();
+        Resident agent = node.colonies.ask(TestNode.QUESTION, 1, 3).getFirst();
         node.colonies.reward(agent, 0, "any");
         node.divisions.divideIfDue(agent);
 

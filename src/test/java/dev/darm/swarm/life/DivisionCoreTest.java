@@ -38,7 +38,7 @@ class DivisionCoreTest {
             if (percent < 3) nodes.put(node.name, node.crashed());
             else if (percent < 6) node.divisions.tick();
             else if (percent < 8) node.colonies.save();
-            else if (percent < 18) node.colonies.ask(TestNode.QUESTION, 1).forEach(node.divisions::divideIfDue);
+            else if (percent < 18) node.colonies.ask(TestNode.QUESTION, 1, 3).forEach(node.divisions::divideIfDue);
             else if (percent < 50) underWay.addAll(node.sync());
             else if (!underWay.isEmpty()) {
                 TestNode.Mail mail = underWay.remove(random.nextInt(underWay.size()));
@@ -114,7 +114,7 @@ class DivisionCoreTest {
         node.broker.inReach(Set.of());
         for (int asked = 1; asked <= 7; asked++) {
             assertThat(node.agents()).hasSize(1);
-            node.colonies.ask(TestNode.QUESTION, 1).forEach(node.divisions::divideIfDue);
+            node.colonies.ask(TestNode.QUESTION, 1, 3).forEach(node.divisions::divideIfDue);
             for (int hop = 0; hop < 4; hop++) node.sync().forEach(mail -> node.divisions.on("a", mail.message()));
         }
 
