@@ -62,7 +62,8 @@ public final class Guard<C> extends BehaviorInterceptor<Object, C> {
         // only now, so that nobody uses up the quota of another
         long refused = bytes == 0
                 ? 0
-                : accounts.book(introductions.isMet(from) ? from : STRANGERS, bytes, introductions.nanoTime());
+                : accounts.book(
+                        introductions.isMet(from) ? from : STRANGERS, said.count(), bytes, introductions.nanoTime());
         if (refused == 0) return actor.apply(context, commands.cast(said));
         introductions.countOverQuota();
         if (Long.bitCount(refused) == 1)

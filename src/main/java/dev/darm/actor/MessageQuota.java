@@ -43,12 +43,12 @@ public record MessageQuota(int messages, long bytes) {
         private final Map<String, Account> byNode = new HashMap<>();
 
         /**
-         * Books a message of {@code size} bytes at {@code nanos} of a monotonic clock. It may overdraw the bytes, so that no message is too large
+         * Books {@code count} messages that came as one of {@code size} bytes, at {@code nanos} of a monotonic clock. It may overdraw, so that no message is too large
          * for ever.
          *
          * @return 0 when it is within the quota; else how many of that node were refused, this one included
          */
-        long book(String node, int size, long nanos) {
+        long book(String node, int count, int size, long nanos) {
             Account account = byNode.computeIfAbsent(node, first -> new Account(nanos));
             double seconds = (nanos - account.at) / NANOS_A_SECOND;
             account.at = nanos;
@@ -56,7 +56,7 @@ public record MessageQuota(int messages, long bytes) {
                     Math.min((double) messages * SAVED_SECONDS, account.messagesLeft + seconds * messages);
             account.bytesLeft = Math.min((double) bytes * SAVED_SECONDS, account.bytesLeft + seconds * (double) bytes);
             if (account.messagesLeft < 1 || account.bytesLeft <= 0) return ++account.refused;
-            account.messagesLeft--;
+            account.messagesLeft -= count;
             account.bytesLeft -= size;
             return 0;
         }

@@ -7,4 +7,9 @@ public interface WireMessage {
     default String speaker() {
         return "";
     }
+
+    /** The messages that it counts as in a quota: 1, and more for a bundle. */
+    default int count() {
+        return 1;
+    }
 }

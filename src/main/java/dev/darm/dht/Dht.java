@@ -67,14 +67,14 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
     /** @param failure why not all entries have their quorum; some may be stored all the same, and the put can be repeated */
     public record Stored(long request, Optional<String> failure) {}
 
-    /** Has queries answered, all in one reply within {@code darm.dht.find-timeout}. They share their messages to other nodes. */
+    /** Has each query answered once, within {@code darm.dht.find-timeout}. They share their messages to other nodes, and those that end within a tenth of a second share a reply. */
     public record Find(List<Query> queries, ActorRef<Findings> replyTo) implements Command {
         public Find {
             queries = List.copyOf(queries);
         }
     }
 
-    /** One for each query, in their order. */
+    /** The results of one query or more, in no particular order. */
     public record Findings(List<Found> each) {}
 
     /**
@@ -125,7 +125,15 @@ public final class Dht extends AbstractBehavior<Dht.Command> {
     public record Statistics(
             int members, long entries, long finds, long calls, long hops, long refused, long evicted) {}
 
-    record FromPeer(String speaker, long epoch, DhtMessage message) implements Command, WireMessage {}
+    record FromPeer(String speaker, long epoch, DhtMessage message) implements Command, WireMessage {
+
+        @Override
+        public int count() {
+            return message instanceof DhtMessage.Bundle bundle
+                    ? Math.max(1, bundle.messages().size())
+                    : 1;
+        }
+    }
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
 

@@ -21,6 +21,8 @@ import dev.darm.dht.DhtMessage.Write;
 import dev.darm.dht.DhtMessage.Written;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +51,24 @@ final class DhtCore {
 
     private static final long ROLL_AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** Queries that came together. */
+    private static final class Asking {
+        final List<Dht.Found> untold = new ArrayList<>();
+        final Consumer<List<Dht.Found>> asker;
+        int awaited;
+
+        Asking(int queries, Consumer<List<Dht.Found>> asker) {
+            this.awaited = queries;
+            this.asker = asker;
+        }
+
+        void tell() {
+            if (untold.isEmpty()) return;
+            asker.accept(List.copyOf(untold));
+            untold.clear();
+        }
+    }
+
     private final DhtHost host;
     private final QuorumWrites writes;
     private final QuorumReads reads;
@@ -57,6 +77,10 @@ final class DhtCore {
     private final Consumer<String> warn;
     private final Bundles<DhtMessage> ofFinds =
             new Bundles<>(message -> message instanceof Seen seen ? seen.valueBytes() : 0, Bundle::new);
+
+    /** The oldest first, which is mostly the next to end. */
+    private final ArrayDeque<Asking> askings = new ArrayDeque<>();
+
     private final Set<String> warnedOf = new TreeSet<>();
 
     /** The nodes in reach whose whole roll is wanted. */
@@ -107,8 +131,7 @@ final class DhtCore {
         while (!host.outbox.isEmpty()) {
             DhtHost.Addressed next = host.outbox.removeFirst();
             if (next.to().equals(host.self)) on(host.self, next.message());
-            else if (next.message() instanceof Read || next.message() instanceof Seen)
-                ofFinds.add(next.to(), next.message(), send);
+            else if (Bundle.takes(next.message())) ofFinds.add(next.to(), next.message(), send);
             else send.accept(next.to(), next.message());
         }
         ofFinds.flush(send);
@@ -173,19 +196,18 @@ final class DhtCore {
         reads.find(packed, k, asker);
     }
 
-    /** Has {@code asker} told once, when all are over. */
+    /** Has {@code asker} told when all are over, and at each tick before that of those that are: one that waits for a silent node keeps no other waiting. */
     void find(List<Dht.Query> queries, Consumer<List<Dht.Found>> asker) {
-        Dht.Found[] found = new Dht.Found[queries.size()];
-        int[] awaited = {found.length};
-        if (found.length == 0) asker.accept(List.of());
-        for (int i = 0; i < found.length; i++) {
-            int place = i;
-            long request = queries.get(i).request();
-            find(queries.get(i).vector(), queries.get(i).k(), (matches, complete) -> {
-                found[place] = new Dht.Found(request, matches, complete);
-                if (--awaited[0] == 0) asker.accept(List.of(found));
+        if (queries.isEmpty()) return;
+        Asking asking = new Asking(queries.size(), asker);
+        askings.add(asking);
+        for (Dht.Query query : queries)
+            find(query.vector(), query.k(), (matches, complete) -> {
+                asking.untold.add(new Dht.Found(query.request(), matches, complete));
+                if (--asking.awaited > 0) return;
+                askings.remove(asking);
+                asking.tell();
             });
-        }
     }
 
     void heard(String from, long epoch, DhtMessage message) {
@@ -273,6 +295,7 @@ final class DhtCore {
         if (host.nanos >= START_NANOS) host.roster.stopWaiting();
         writes.tick();
         reads.tick();
+        askings.forEach(Asking::tell);
         repair.tick();
         if (host.nanos >= rollAgain) {
             rollAgain = host.nanos + ROLL_AGAIN_NANOS;

@@ -37,7 +37,7 @@ sealed interface DhtMessage {
     /** The digest of each shelf that counts for the quorum, and what was found. */
     record Seen(long ticket, Digests shelves, List<Neighbour> neighbours) implements DhtMessage {
 
-        /** Of what was found, which may be half a megabyte. */
+        /** Of what was found, which may be two megabytes. */
         int valueBytes() {
             int bytes = 0;
             for (Neighbour neighbour : neighbours) bytes += neighbour.match().value().length;
@@ -49,6 +49,14 @@ sealed interface DhtMessage {
     record Bundle(List<DhtMessage> messages) implements DhtMessage {
         public Bundle {
             messages = Bundles.checked(messages, Bundle.class);
+            for (DhtMessage message : messages)
+                if (!takes(message))
+                    throw new IllegalArgumentException("a bundle has reads and what they saw, not a "
+                            + message.getClass().getSimpleName());
+        }
+
+        static boolean takes(DhtMessage message) {
+            return message instanceof Read || message instanceof Seen;
         }
     }
 

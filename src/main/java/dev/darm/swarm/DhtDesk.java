@@ -1,5 +1,6 @@
 package dev.darm.swarm;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import dev.darm.actor.Bundles;
@@ -40,6 +41,7 @@ final class DhtDesk {
     /** Those that wait for others, for {@code darm.swarm.poll.linger}. */
     private final List<Dht.Query> lingering = new ArrayList<>();
 
+    private Cancellable lingered = Cancellable.alreadyCancelled();
     private Optional<ActorRef<Dht.Command>> dht = Optional.empty();
     private SortedSet<String> online = new TreeSet<>();
     private int resting;
@@ -120,11 +122,12 @@ final class DhtDesk {
         Duration linger = ground.settings().linger();
         if (linger.isZero() || lingering.size() == Bundles.MOST) findLingering();
         else if (lingering.size() == 1)
-            ground.context().scheduleOnce(linger, ground.context().getSelf(), SwarmCommand.Tick.LINGERED);
+            lingered = ground.context().scheduleOnce(linger, ground.context().getSelf(), SwarmCommand.Tick.LINGERED);
     }
 
     /** Has the DHT searched for all that wait. */
     void findLingering() {
+        lingered.cancel();
         if (lingering.isEmpty()) return;
         if (dht.isPresent()) tell(new Dht.Find(lingering, found));
         else

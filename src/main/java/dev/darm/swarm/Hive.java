@@ -253,7 +253,11 @@ final class Hive {
     private void on(String from, PollMessage message) {
         switch (message) {
             case PollMessage.Bundle(List<PollMessage> messages) -> {
-                for (PollMessage one : messages) on(from, one);
+                for (PollMessage one : messages) {
+                    on(from, one);
+                    // all polls of a bundle together may be more than a burst
+                    brood.run();
+                }
             }
             case PollMessage.Poll poll -> {
                 if (charter.running()) panels.polled(from, poll);
@@ -404,6 +408,11 @@ final class Hive {
         @Override
         public void send(String node, PollMessage message) {
             ofPolls.add(node, message, Hive.this::tell);
+        }
+
+        @Override
+        public Instant now() {
+            return ground.world().now();
         }
 
         @Override

@@ -126,7 +126,15 @@ public sealed interface SwarmCommand {
 
     record Dividing(String from, long epoch, DivisionMessage message) implements OfEpoch {}
 
-    record Polling(String from, long epoch, PollMessage message) implements OfEpoch {}
+    record Polling(String from, long epoch, PollMessage message) implements OfEpoch {
+
+        @Override
+        public int count() {
+            return message instanceof PollMessage.Bundle bundle
+                    ? Math.max(1, bundle.messages().size())
+                    : 1;
+        }
+    }
 
     record Counted(String from, long epoch, Census census) implements OfEpoch {}
 

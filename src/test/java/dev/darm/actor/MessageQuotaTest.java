@@ -22,7 +22,7 @@ class MessageQuotaTest {
             for (int i = 0; i < 5_000; i++) {
                 now += random.nextInt(3) == 0 ? random.nextLong(SECOND / 100) : 0;
                 int size = 1 + random.nextInt(largest);
-                if (accounts.book("wild", size, now) > 0) continue;
+                if (accounts.book("wild", 1, size, now) > 0) continue;
                 messages++;
                 bytes += size;
             }
@@ -36,20 +36,31 @@ class MessageQuotaTest {
     @Test
     void oneThatFloodsTakesNothingFromAnotherAndIsHeardAgainWhenItStops() {
         MessageQuota.Accounts accounts = new MessageQuota(10, 1 << 20).new Accounts();
-        for (int i = 0; i < 100; i++) assertThat(accounts.book("wild", 50, 0)).isZero();
+        for (int i = 0; i < 100; i++)
+            assertThat(accounts.book("wild", 1, 50, 0)).isZero();
 
-        assertThat(accounts.book("wild", 50, 0)).isEqualTo(1);
-        assertThat(accounts.book("wild", 50, 0)).isEqualTo(2);
-        assertThat(accounts.book("calm", 50, 0)).isZero();
-        assertThat(accounts.book("wild", 50, SECOND / 5)).isZero();
+        assertThat(accounts.book("wild", 1, 50, 0)).isEqualTo(1);
+        assertThat(accounts.book("wild", 1, 50, 0)).isEqualTo(2);
+        assertThat(accounts.book("calm", 1, 50, 0)).isZero();
+        assertThat(accounts.book("wild", 1, 50, SECOND / 5)).isZero();
     }
 
     @Test
     void aMessageLargerThanAllThatCanBeSavedGetsThroughAndIsPaidOff() {
         MessageQuota.Accounts accounts = new MessageQuota(10, 1_000).new Accounts();
 
-        assertThat(accounts.book("n2", 30_000, 0)).isZero();
-        assertThat(accounts.book("n2", 1, 19 * SECOND)).isPositive();
-        assertThat(accounts.book("n2", 30_000, 21 * SECOND)).isZero();
+        assertThat(accounts.book("n2", 1, 30_000, 0)).isZero();
+        assertThat(accounts.book("n2", 1, 1, 19 * SECOND)).isPositive();
+        assertThat(accounts.book("n2", 1, 30_000, 21 * SECOND)).isZero();
+    }
+
+    @Test
+    void aBundleCountsAsTheMessagesThatItHolds() {
+        MessageQuota.Accounts accounts = new MessageQuota(10, 1 << 20).new Accounts();
+
+        for (int i = 0; i < 4; i++) assertThat(accounts.book("wild", 32, 50, 0)).isZero();
+
+        assertThat(accounts.book("wild", 1, 50, 2 * SECOND)).isPositive();
+        assertThat(accounts.book("wild", 1, 50, 3 * SECOND)).isZero();
     }
 }

@@ -7,6 +7,7 @@ import static dev.darm.dht.DhtSamples.sentences;
 import static dev.darm.dht.DhtSamples.taught;
 import static dev.darm.dht.DhtSamples.vector;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.darm.codec.Hash;
 import dev.darm.dht.Dht.Found;
@@ -393,16 +394,30 @@ class DhtCoreTest {
         List<DhtMessage> sent = new ArrayList<>();
         net.loses = (to, message) -> !sent.add(message);
 
-        List<Found> together = net.findEach("n1", queries);
+        List<List<Found>> replies = net.findEach("n1", queries);
+
+        assertThat(replies).hasSize(1);
+        List<Found> together = replies.getFirst().stream()
+                .sorted(Comparator.comparing(Found::request))
+                .toList();
 
         assertThat(sent).hasSize(6).hasOnlyElementsOfType(DhtMessage.Bundle.class);
-        assertThat(together).map(Found::request).isSorted().hasSize(30);
+        assertThat(together).map(Found::request).doesNotHaveDuplicates().hasSize(30);
         assertThat(together.get(7)).as("refused").isEqualTo(new Found(7, List.of(), false));
         for (int i = 8; i < 30; i++)
             assertThat(ids(together.get(i)))
                     .isNotEmpty()
                     .isEqualTo(ids(net.find("n1", queries.get(i).vector())));
-        assertThat(net.findEach("n1", List.of())).isEmpty();
+
+        net.loses = (to, message) -> to.equals("n3");
+        List<List<Found>> besideASilentNode = net.findEach("n1", queries);
+
+        assertThat(besideASilentNode).hasSize(2);
+        assertThat(besideASilentNode.getFirst())
+                .as("those that did not call it")
+                .hasSizeGreaterThan(1);
+        assertThatThrownBy(() -> new DhtMessage.Bundle(List.of(new DhtMessage.WantRoll())))
+                .hasMessageContaining("not a WantRoll");
     }
 
     @Test

@@ -189,8 +189,15 @@ final class DhtNet {
                 core -> core.find(vector, 8, (matches, complete) -> done.accept(new Found(0, matches, complete)))));
     }
 
-    List<Found> findEach(String node, List<Dht.Query> queries) {
-        return await(done -> step(node, core -> core.find(queries, done)));
+    /** The replies, until each query has had one. */
+    List<List<Found>> findEach(String node, List<Dht.Query> queries) {
+        List<List<Found>> replies = new ArrayList<>();
+        return await(done -> step(
+                node,
+                core -> core.find(queries, found -> {
+                    replies.add(found);
+                    if (replies.stream().mapToInt(List::size).sum() == queries.size()) done.accept(replies);
+                })));
     }
 
     /** The devices that are on and have this version durably under {@code key}. */

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,7 @@ class SwarmIT {
                     .isFalse();
 
             int agents = Integer.parseInt(swarm(cluster, "export", saved.toString())
-                    .replaceAll("(?s)Saved (\\d+) agents and 3 memories.*", "$1"));
+                    .replaceAll("(?s)Saved (\\d+) agents and \\d+ memories.*", "$1"));
             assertThat(swarm(cluster, "stop", "--wipe", "--yes")).contains("are deleted");
             Path damaged = Files.writeString(
                     temp.resolve("damaged.swarm"),
@@ -127,6 +128,15 @@ class SwarmIT {
                     .startsWith("(")
                     .endsWith(";");
             assertThat(swarm(cluster, "lineage", "--html")).contains("<svg");
+            assertThat(swarm(cluster, "lineage", "--json")).contains("\"clades\"", fittest);
+            swarm(cluster, "stop");
+            assertThat(cluster.tell("swarm", "ask", QUESTION).err()).contains("stopped");
+            swarm(cluster, "start");
+            Map<String, String> operator = Map.of("Authorization", "Bearer " + cluster.token());
+            assertThat(cluster.call(0, "POST", "/darm/swarm/import", "{\"piece\": \"AAAA\", \"first\": 0}", operator)
+                            .statusCode())
+                    .isEqualTo(400);
+            assertThat(swarm(cluster, "status")).contains("The swarm runs", "1 × bad-genome");
             swarm(cluster, "stop", "--wipe", "--yes");
             swarm(cluster, "start", saved.toString(), "--from", fittest, "--set", "agents=4");
             assertThat(cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText())

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -138,6 +139,42 @@ class SwarmHostSimTest {
         }
     }
 
+    @Test
+    void aQuestionWithoutFeedbackIsKeptOnceWithItsAnswer() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            List<String> expected =
+                    new ArrayList<>(TEXT.stream().map(Lesson::text).toList());
+            cluster.run(WHILE);
+            expected.addAll(NODES.stream()
+                    .map(node -> ask(cluster, node).text())
+                    .distinct()
+                    .toList());
+
+            cluster.run(Duration.ofSeconds(1));
+
+            for (String node : NODES) assertThat(stored(cluster, node)).containsExactlyInAnyOrderElementsOf(expected);
+        }
+    }
+
+    @Test
+    void theWordOfASwarmThatHasEndedIsCounted() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            cluster.run(WHILE).crash("n2");
+            cluster.run(WHILE);
+            tell(cluster, "n0", SwarmCommand.Wipe::new);
+            found(cluster.run(WHILE), "n0");
+            cluster.run(WHILE);
+
+            restart(cluster, List.of("n2"));
+
+            assertThat(look(cluster, "n0").censuses().values())
+                    .flatMap(census -> census.service().refused().keySet())
+                    .contains("other-epoch", "by-the-dht");
+        }
+    }
+
     private List<String> stored(SimulatedCluster cluster, String node) {
         return ((SwarmReply.MemoryPage)
                         tell(cluster, node, replyTo -> new SwarmCommand.ListMemories(node, Optional.empty(), replyTo)))
@@ -169,7 +206,9 @@ class SwarmHostSimTest {
 
             for (String node : NODES) {
                 assertThat(ask(cluster, node).text()).contains("Pelwick").isNotEqualTo(liked.text());
-                assertThat(stored(cluster, node)).hasSize(TEXT.size() - 1).doesNotContain(liked.text());
+                assertThat(Set.copyOf(stored(cluster, node)))
+                        .hasSize(TEXT.size() - 1)
+                        .doesNotContain(liked.text());
             }
         }
     }

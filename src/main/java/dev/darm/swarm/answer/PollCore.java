@@ -32,6 +32,9 @@ public final class PollCore {
         void store(DhtEntry entry, Consumer<Optional<String>> failure);
 
         void send(String node, PollMessage message);
+
+        /** The date. */
+        Instant now();
     }
 
     /** An agent's fitness counts up to so much above the reputation of its node. */
@@ -246,6 +249,9 @@ public final class PollCore {
         given.put(id, poll);
         if (given.size() > settings.awaitingFeedback()) given.pollFirstEntry();
         answers++;
+        // nobody waits for it; where it fails, it is tried again with the next such answer
+        if (settings.remember() && !isForgotten(poll.lesson()))
+            poll.unjudged(hands.now()).ifPresent(entry -> hands.store(entry, failure -> {}));
         Lesson lesson = poll.lesson();
         double agreement = weights[poll.answer] / Slate.sum(weights);
         waiting.answered()
@@ -268,8 +274,10 @@ public final class PollCore {
         poll.voices.forEach((node, voices) -> {
             double[] own = new double[poll.responses.size()];
             double most = broker.reputation(node) + BENEFIT_OF_DOUBT;
-            for (PollMessage.Voice voice : voices)
+            for (PollMessage.Voice voice : voices) {
                 own[voice.choice()] += Math.clamp(voice.fitness(), LEAST_WEIGHT, most);
+                broker.claimed(node, voice.fitness());
+            }
             byNode.add(own);
         });
         double all = Slate.sum(byNode.toArray(double[][]::new));

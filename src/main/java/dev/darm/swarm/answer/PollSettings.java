@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param networkWeight of an agent's own response in its choice, where the similarity of the words has 1
  * @param deadline for the whole answer
  * @param awaitingFeedback answers that are kept for it
- * @param remember whether judged answers go into the DHT
+ * @param remember whether questions and their answers go into the DHT
  */
 public record PollSettings(
         int nodes,

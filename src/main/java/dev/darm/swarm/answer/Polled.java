@@ -6,6 +6,7 @@ import dev.darm.dht.DhtEntry;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.genome.QuestionVector;
 import dev.darm.swarm.life.Career;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,9 @@ final class Polled {
 
     /** The fitness after one thumb down, or after two in a row for an answer that was liked before. */
     private static final double REJECTED = 0.25;
+
+    /** An answer without a vote is dated back by this: so it replaces no vote, is never live, and is evicted before any vote and by its age. */
+    private static final Duration WITHOUT_VOTE = Duration.ofDays(36_500);
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
@@ -187,8 +191,28 @@ final class Polled {
         remembered.put(lesson().text(), vote);
     }
 
+    /** The entry by which the DHT remembers this question and its answer until a user judges that; empty where it has one. Only the very same vector finds it, so it takes no vote's place. */
+    Optional<DhtEntry> unjudged(Instant now) {
+        if (remembered.containsKey(lesson().text())) return Optional.empty();
+        return Optional.of(DhtEntry.of(
+                entryId(),
+                vector.values(),
+                stored().bytes(),
+                Career.UNKNOWN_FITNESS,
+                now.minus(WITHOUT_VOTE),
+                1,
+                false));
+    }
+
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
     DhtEntry entry(boolean liked, Instant now) {
+        double fitness = (fitness(responses.getFirst()) + (liked ? 1 : 0)) / 2;
+        Vote last = remembered.get(lesson().text());
+        Instant written = last == null ? now : after(last.written, now);
+        return DhtEntry.of(entryId(), vector.values(), stored().bytes(), fitness, written, SAME_QUESTION, false);
+    }
+
+    private StoredResponse stored() {
         StoredResponse given = responses.getFirst();
         long agent = voices.values().stream()
                 .flatMap(List::stream)
@@ -196,10 +220,6 @@ final class Polled {
                 .max(Comparator.comparingDouble(PollMessage.Voice::fitness))
                 .map(PollMessage.Voice::agent)
                 .orElse(Lineage.FOUNDER.id());
-        StoredResponse stored = new StoredResponse(given.lesson(), given.embedding(), agent, beginning());
-        double fitness = (fitness(given) + (liked ? 1 : 0)) / 2;
-        Vote last = remembered.get(given.lesson().text());
-        Instant written = last == null ? now : after(last.written, now);
-        return DhtEntry.of(entryId(), vector.values(), stored.bytes(), fitness, written, SAME_QUESTION, false);
+        return new StoredResponse(given.lesson(), given.embedding(), agent, beginning());
     }
 }

@@ -2,6 +2,7 @@ package dev.darm.swarm.life;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,9 @@ public final class ResourceBroker {
 
     /** Children go to another node where there is one. */
     private static final double AT_HOME = 0.25;
+
+    /** Of fitness, beside a reputation. Chosen. */
+    private static final double FAR_MORE = 0.5;
 
     private static final int LEAST_CREDIT = 16;
     private static final int RESTING_TICKS = 6;
@@ -112,6 +116,20 @@ public final class ResourceBroker {
     public void earned(String node, double reward) {
         Known known = known(node);
         known.reputation += REPUTATION_RATE * (reward - known.reputation);
+    }
+
+    /** Counts it as forged where a node that is distrusted claims far more fitness for an agent than its agents earn here. */
+    public void claimed(String node, double fitness) {
+        Known known = known(node);
+        if (isTrusted(known) || fitness < known.reputation + FAR_MORE) return;
+        complaints.note(
+                node,
+                Complaints.Kind.FORGED_FITNESS,
+                String.format(
+                        Locale.ROOT,
+                        "a fitness of %.2f; expected about the %.2f that its agents earn here",
+                        fitness,
+                        known.reputation));
     }
 
     private boolean isTrusted(Known node) {

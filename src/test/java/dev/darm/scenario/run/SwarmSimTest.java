@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.darm.scenario.Scenario;
+import dev.darm.scenario.report.HtmlReport;
 import dev.darm.scenario.report.RunSummary;
 import dev.darm.scenario.report.SwarmSummary;
 import dev.darm.swarm.census.Niche;
@@ -50,6 +51,7 @@ class SwarmSimTest {
         assertThat(swarm.madeUpAtMost()).isGreaterThan(0.1);
         assertThat(swarm.madeUpAtLast()).isLessThan(0.03);
         assertThat((double) swarm.right() / swarm.asked()).isGreaterThan(0.95);
+        assertThat(swarm.end().refused()).containsKey("forged-fitness");
     }
 
     @Test
@@ -73,8 +75,8 @@ class SwarmSimTest {
         String more = "duration = 70 s\ntimeline = [{ at = 58 s, fault = crash, nodes = n2, for = 5 s }]";
 
         RunResult atOnce = Simulation.run(scenario(folder, "4", swarm, more), 1, RunOptions.quiet());
-        RunResult result = Simulation.run(
-                scenario(folder, "4", swarm + "settings.poll.linger = 500 ms", more), 1, RunOptions.quiet());
+        Scenario lingering = scenario(folder, "4", swarm + "settings.poll.linger = 500 ms", more);
+        RunResult result = Simulation.run(lingering, 1, RunOptions.quiet());
 
         assertThat(result.violation()).isEmpty();
         SwarmSummary seen = Objects.requireNonNull(result.summary().swarm());
@@ -84,6 +86,9 @@ class SwarmSimTest {
         assertThat(messages(atOnce) - messages(result))
                 .as("of some eight a question")
                 .isGreaterThan(6 * 2000);
+        assertThat(Simulation.run(lingering, 1, RunOptions.quiet()).trace().hash())
+                .isEqualTo(result.trace().hash());
+        assertThat(HtmlReport.html(result.summary())).contains("Niches", "<svg");
         assertThatThrownBy(() -> scenario(folder, "1", "questions = 1, settings.poll.linger = 2 s", ""))
                 .hasMessageContaining("linger");
     }

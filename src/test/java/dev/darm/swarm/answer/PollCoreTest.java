@@ -37,9 +37,11 @@ class PollCoreTest {
             List.of("The mill was built in 1820.", "The mill grinds rye.", "The mill has four sails.");
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
-    private final Complaints complaints = new Complaints(line -> {});
+    private final List<String> logged = new ArrayList<>();
+    private final Complaints complaints = new Complaints(logged::add);
     private final List<PollMessage> sent = new ArrayList<>();
     private final List<DhtEntry> stored = new ArrayList<>();
+    private final List<DhtEntry> unjudged = new ArrayList<>();
     private final List<SwarmAnswer> answers = new ArrayList<>();
     private final List<SwarmRefusal> refusals = new ArrayList<>();
     private final ResourceBroker broker;
@@ -56,13 +58,18 @@ class PollCoreTest {
 
         @Override
         public void store(DhtEntry entry, Consumer<Optional<String>> failure) {
-            stored.add(entry);
+            (entry.reach() == 1 ? unjudged : stored).add(entry);
             failure.accept(storing);
         }
 
         @Override
         public void send(String node, PollMessage message) {
             sent.add(message);
+        }
+
+        @Override
+        public Instant now() {
+            return Instant.EPOCH;
         }
 
         @Override
@@ -92,7 +99,7 @@ class PollCoreTest {
         core.ask(question, new QuestionVector(ENCODER.vector(question)), 0, answers::add, refusals::add);
         List<Dht.Match> matches = Stream.concat(
                         found.stream().map(text -> new Lesson("mill", text).entry(ENCODER.vector(text), Instant.EPOCH)),
-                        stored.stream())
+                        Stream.concat(stored.stream(), unjudged.stream()))
                 .map(entry ->
                         new Dht.Match(entry.id(), 0.4, entry.fitness(), entry.pinned(), entry.value(), entry.written()))
                 .toList();
@@ -126,6 +133,22 @@ class PollCoreTest {
                         .filter(asked -> asked.contains("c"))
                         .count())
                 .isBetween(1L, 30L);
+        assertThat(complaints.counts()).containsOnlyKeys("forged-fitness");
+        assertThat(logged).singleElement().asString().contains("of c", "a fitness of 1.00");
+    }
+
+    @Test
+    void eachQuestionIsKeptOnceWithItsAnswerInAVersionThatAnyVoteReplaces() {
+        answered(0, 0, 0);
+        judge(answered(0, 0, 0), true);
+        answered(1, 1, 1);
+
+        assertThat(unjudged).map(entry -> Lesson.of(entry).text()).containsExactly(TEXTS.get(0), TEXTS.get(1));
+        assertThat(stored).singleElement().satisfies(vote -> {
+            assertThat(vote.id()).isEqualTo(unjudged.getFirst().id());
+            assertThat(vote.fitness()).isEqualTo(0.75);
+            assertThat(unjudged.getFirst().written()).isBefore(vote.written().minus(Duration.ofDays(3650)));
+        });
     }
 
     @Test

@@ -71,6 +71,36 @@ class DivisionCoreTest {
                 .containsExactlyInAnyOrderElementsOf(expected);
     }
 
+    @Property(tries = 100)
+    void aCounterHasTheQuestionsSinceTheLastDivisionAndACrashSetsItBackToTheLastSave(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        TestNode node = TestNode.with(4, 1000, TestNode.rules(5, 0));
+        node.broker.inReach(Set.of());
+        Map<Lineage, Long> counted = new TreeMap<>();
+        Map<Lineage, Long> saved = new TreeMap<>();
+        for (int step = 0; step < 100; step++) {
+            for (Resident agent : node.colonies.ask(TestNode.QUESTION, 2, 3)) {
+                counted.merge(agent.lineage(), 1L, Long::sum);
+                node.divisions.divideIfDue(agent);
+                counted.remove(agent.lineage(), 5L);
+                if (!counted.containsKey(agent.lineage())) saved.remove(agent.lineage());
+            }
+            for (List<TestNode.Mail> mails = node.sync(); !mails.isEmpty(); mails = node.sync())
+                for (TestNode.Mail mail : mails) node.divisions.on(mail.from(), mail.message());
+            if (random.nextInt(10) == 0) {
+                node.colonies.save();
+                node.sync();
+                saved = new TreeMap<>(counted);
+            } else if (random.nextInt(10) == 0) {
+                node = node.crashed();
+                node.broker.inReach(Set.of());
+                counted = new TreeMap<>(saved);
+            }
+            for (Resident agent : node.agents())
+                assertThat(agent.career().counter()).isEqualTo(counted.getOrDefault(agent.lineage(), 0L));
+        }
+    }
+
     @Property(tries = 150)
     void inFullColoniesThePopulationIsBirthsLessDeathsAndNoOrphanIsLeft(@ForAll long seed) {
         Collection<TestNode> nodes = storm(seed, 3);
