@@ -88,7 +88,7 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
                 .judge(question(), timely.found().candidates(), timely.found().weights());
     }
 
-    private Question question() {
+    Question question() {
         return timely.found().question(Capitals.onlyOfNames(timely.question()));
     }
 

@@ -199,7 +199,7 @@ final class Ranker {
                 together.isEntry(best) ? 0 : deviation(judges.build().toArray()),
                 false);
         if (plain) return first;
-        return SecondReading.of(first, one -> !isDoubtful(together, candidates, candidates.indexOf(one)))
+        return SecondReading.of(question, first, one -> !isDoubtful(together, candidates, candidates.indexOf(one)))
                 .map(first::ledBy)
                 .orElse(first);
     }

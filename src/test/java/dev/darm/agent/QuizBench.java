@@ -22,6 +22,7 @@ final class QuizBench {
             boolean among,
             double disagreement,
             Reply reply,
+            boolean notSure,
             String kind) {}
 
     /** What {@code ./darm ask} says at the usual caution, with all that it checks beside the weights. */
@@ -77,6 +78,8 @@ final class QuizBench {
                         right.contains(true),
                         judged.disagreement(),
                         Reply.to(asked, USUAL_CAUTION),
+                        asked.outcome(USUAL_CAUTION) instanceof Extraction.Unsupported none
+                                && !none.nearest().isEmpty(),
                         asked.kind()));
             };
             if (sentences == null) Quiz.ask(Path.of(file), Quiz.Part.OTHERS, each);
@@ -97,6 +100,10 @@ final class QuizBench {
                     count(fed, Reply.RIGHT_AMONG_NEAREST),
                     count(left, Reply.WRONG),
                     left.size());
+            System.out.printf(
+                    "  it says \"not sure\" and shows the nearest %d times where memory has an answer, and %d times where it has none%n",
+                    fed.stream().filter(Result::notSure).count(),
+                    left.stream().filter(Result::notSure).count());
             if (meaning)
                 System.out.printf(
                         "  %d of all %d need no reranker, and %d more are settled by the best two%n",

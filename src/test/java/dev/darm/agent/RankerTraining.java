@@ -242,15 +242,15 @@ final class RankerTraining {
         List<double[]> signs = new ArrayList<>();
         List<Boolean> right = new ArrayList<>();
         List<Path> from = quizzes.ask(sentences, weight -> asked -> {
-            Ranker.Judgement first =
-                    asked.choice(asked.found(), Ranker.DOUBTFUL).judgement();
+            Choice choice = asked.choice(asked.found(), Ranker.DOUBTFUL);
+            Ranker.Judgement first = choice.judgement();
             List<Candidate> again = asked.readAgain(Ranker.DOUBTFUL).candidates();
             List<Candidate> read = first.nearest().stream()
                     .flatMap(one -> again.stream().filter(same -> same.claim().equals(one.claim())))
                     .filter(one -> one.again().isPresent())
                     .toList();
             for (Candidate one : read) {
-                signs.addAll(Collections.nCopies(weight, SecondReading.signs(first, read, one)));
+                signs.addAll(Collections.nCopies(weight, SecondReading.signs(choice.question(), first, read, one)));
                 right.addAll(
                         Collections.nCopies(weight, asked.isRight(one.claim().text())));
             }
