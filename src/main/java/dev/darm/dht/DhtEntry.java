@@ -101,6 +101,11 @@ public final class DhtEntry implements Canonical {
         return vector;
     }
 
+    /** Whether it is never live, not even when it is new. */
+    boolean isUnfit() {
+        return fitness == 0 && !pinned;
+    }
+
     boolean narrow() {
         return reach >= NARROW;
     }

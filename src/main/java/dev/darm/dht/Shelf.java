@@ -36,6 +36,7 @@ final class Shelf {
     private final TreeSet<Shelved.Slot> mortal;
 
     private long digest;
+    private int unfit;
 
     /** That of {@link #slots}, which a search does not touch. */
     private int size;
@@ -71,6 +72,18 @@ final class Shelf {
         return mortal.first();
     }
 
+    /** The number of entries that {@linkplain DhtEntry#isUnfit are unfit}. */
+    int unfit() {
+        return unfit;
+    }
+
+    Shelved.Slot oldestUnfit() {
+        return mortal.stream()
+                .filter(slot -> slot.shelved.entry.isUnfit())
+                .findFirst()
+                .orElseThrow();
+    }
+
     long digest() {
         return digest;
     }
@@ -80,6 +93,7 @@ final class Shelf {
         shelved.slots.add(slot);
         digest += shelved.entry.stamp();
         if (!shelved.entry.pinned()) mortal.add(slot);
+        if (shelved.entry.isUnfit()) unfit++;
         int last = size++;
         slots.add(slot);
         if (last < DEPTH && last == units.length) {
@@ -101,6 +115,7 @@ final class Shelf {
         slot.shelved.slots.remove(slot);
         digest -= slot.shelved.entry.stamp();
         mortal.remove(slot);
+        if (slot.shelved.entry.isUnfit()) unfit--;
         Shelved.Slot last = slots.removeLast();
         if (last != slot) place(last, slot.index);
         if (--size < DEPTH) rated[size] = null;

@@ -97,8 +97,12 @@ final class Shelves {
                     for (Shelf shelf : wanting.getOrDefault(key, List.of())) add(shelf, shelved.entry);
     }
 
-    /** Evicts what is over the capacity and live no longer. */
+    /** Evicts what is over the capacity and live no longer, and what is unfit and over the capacity for that. */
     void trim(Shelf shelf, Instant now) {
+        while (shelf.unfit() > settings.unfitCapacity()) {
+            remove(shelf.oldestUnfit());
+            evicted++;
+        }
         while (shelf.unpinned() > settings.capacity() && !isLive(shelf.leastWorth(), now)) {
             remove(shelf.leastWorth());
             evicted++;

@@ -325,6 +325,31 @@ class DhtCoreTest {
     }
 
     @Test
+    void ofUnfitEntriesAKeyKeepsTheLatestFewAndAllOwnersTheSame() {
+        DhtNet net = net("unfit-capacity = 3", 3, 1);
+        List<DhtEntry> unfit = IntStream.range(0, 10)
+                .mapToObj(i -> remembered("unfit " + i, QUESTION, 0, START.minusSeconds(100 - i)))
+                .toList();
+        net.put("n0", List.of(ASKED));
+        net.loses = (to, message) -> to.equals("n2") && message instanceof Write;
+        for (DhtEntry entry : unfit.subList(5, 10))
+            assertThat(net.put("n0", List.of(entry))).isEmpty();
+        net.pass(30);
+        net.loses = (to, message) -> false;
+        net.put("n2", unfit.subList(0, 5));
+
+        net.pass(200);
+
+        for (String node : net.cluster)
+            assertThat(net.disk(node).keySet())
+                    .containsExactlyInAnyOrder(
+                            ASKED.id(),
+                            unfit.get(7).id(),
+                            unfit.get(8).id(),
+                            unfit.get(9).id());
+    }
+
+    @Test
     void rememberedQuestionsAreFoundOnlyFromCloseByAndLeaveRoomForSentences() {
         DhtNet net = net("", 3, 1);
         net.put("n0", SOME);

@@ -136,7 +136,7 @@ class SwarmIT {
             assertThat(cluster.call(0, "POST", "/darm/swarm/import", "{\"piece\": \"AAAA\", \"first\": 0}", operator)
                             .statusCode())
                     .isEqualTo(400);
-            assertThat(swarm(cluster, "status")).contains("The swarm runs", "1 × bad-genome");
+            assertThat(swarm(cluster, "status")).contains("The swarm runs", "2 × bad-genome");
             swarm(cluster, "stop", "--wipe", "--yes");
             swarm(cluster, "start", saved.toString(), "--from", fittest, "--set", "agents=4");
             assertThat(cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText())

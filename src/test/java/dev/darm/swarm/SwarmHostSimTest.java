@@ -154,6 +154,9 @@ class SwarmHostSimTest {
             cluster.run(Duration.ofSeconds(1));
 
             for (String node : NODES) assertThat(stored(cluster, node)).containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(tell(cluster, "n0", replyTo -> new SwarmCommand.Pardon("Pelwick mill?", replyTo)))
+                    .as("there is no vote to take back")
+                    .isInstanceOf(SwarmReply.Refused.class);
         }
     }
 

@@ -35,7 +35,7 @@ final class Polled {
     /** The fitness after one thumb down, or after two in a row for an answer that was liked before. */
     private static final double REJECTED = 0.25;
 
-    /** An answer without a vote is dated back by this: so it replaces no vote, is never live, and is evicted before any vote and by its age. */
+    /** An answer without a vote is dated back by this: so it replaces no vote, and is evicted before any. Its fitness is 0, which that of a vote never is. */
     private static final Duration WITHOUT_VOTE = Duration.ofDays(36_500);
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
@@ -57,6 +57,7 @@ final class Polled {
     /** The last vote on each text as an answer to this question. */
     private final Map<String, Vote> remembered = new HashMap<>();
 
+    private final List<String> keptWithoutVote = new ArrayList<>();
     private final Map<String, Double> similar = new HashMap<>();
     int seats;
 
@@ -92,6 +93,10 @@ final class Polled {
         String text = response.lesson().text();
         if (!response.question().isEmpty()) {
             if (!isAskedBy(response.question())) return;
+            if (vote.fitness == 0) {
+                keptWithoutVote.add(text);
+                return;
+            }
             remembered.merge(text, vote, (one, other) -> other.written.isAfter(one.written) ? other : one);
         } else if (similar.size() < mostTaught) similar.putIfAbsent(text, similarity);
         else return;
@@ -109,7 +114,8 @@ final class Polled {
      */
     Optional<DhtEntry> pardon(Dht.Match vote, StoredResponse response, Function<String, float[]> encoder, Instant now) {
         String asked = response.question();
-        if (asked.isEmpty() || !isAskedBy(asked) || vote.fitness() >= Career.UNKNOWN_FITNESS) return Optional.empty();
+        if (asked.isEmpty() || !isAskedBy(asked) || vote.fitness() == 0 || vote.fitness() >= Career.UNKNOWN_FITNESS)
+            return Optional.empty();
         return Optional.of(DhtEntry.of(
                 vote.id(),
                 asked.equals(beginning()) ? vector.values() : encoder.apply(asked),
@@ -193,20 +199,15 @@ final class Polled {
 
     /** The entry by which the DHT remembers this question and its answer until a user judges that; empty where it has one. Only the very same vector finds it, so it takes no vote's place. */
     Optional<DhtEntry> unjudged(Instant now) {
-        if (remembered.containsKey(lesson().text())) return Optional.empty();
-        return Optional.of(DhtEntry.of(
-                entryId(),
-                vector.values(),
-                stored().bytes(),
-                Career.UNKNOWN_FITNESS,
-                now.minus(WITHOUT_VOTE),
-                1,
-                false));
+        String text = lesson().text();
+        if (remembered.containsKey(text) || keptWithoutVote.contains(text)) return Optional.empty();
+        return Optional.of(
+                DhtEntry.of(entryId(), vector.values(), stored().bytes(), 0, now.minus(WITHOUT_VOTE), 1, false));
     }
 
     /** The entry by which the DHT remembers this question, its answer and the user's word. */
     DhtEntry entry(boolean liked, Instant now) {
-        double fitness = (fitness(responses.getFirst()) + (liked ? 1 : 0)) / 2;
+        double fitness = Math.max(Double.MIN_NORMAL, (fitness(responses.getFirst()) + (liked ? 1 : 0)) / 2);
         Vote last = remembered.get(lesson().text());
         Instant written = last == null ? now : after(last.written, now);
         return DhtEntry.of(entryId(), vector.values(), stored().bytes(), fitness, written, SAME_QUESTION, false);

@@ -58,7 +58,7 @@ class PollCoreTest {
 
         @Override
         public void store(DhtEntry entry, Consumer<Optional<String>> failure) {
-            (entry.reach() == 1 ? unjudged : stored).add(entry);
+            (entry.fitness() == 0 ? unjudged : stored).add(entry);
             failure.accept(storing);
         }
 
