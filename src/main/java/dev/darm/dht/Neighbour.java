@@ -26,19 +26,29 @@ record Neighbour(Match match, boolean narrow, long stamp) implements Canonical {
         return new Neighbour(match, entry.narrow(), entry.stamp());
     }
 
-    /** The {@code k} nearest, each id in its latest version. Narrow ones leave half of the places, rounded down, to others that want them. */
+    /** The {@code k} nearest, each id in its latest version. Narrow ones leave half of the places, rounded down, to others that want them, and those that are unfit take no place of another narrow one. */
     static List<Match> nearest(List<Neighbour> all, int k) {
         Map<Hash, Neighbour> latest = new HashMap<>();
         for (Neighbour each : all) latest.merge(each.match.id(), each, Neighbour::later);
         List<Neighbour> sorted = new ArrayList<>(latest.values());
         sorted.sort(NEAREST_FIRST);
         int wide = 0;
-        for (Neighbour each : sorted) if (!each.narrow) wide++;
+        int fit = 0;
+        for (Neighbour each : sorted) {
+            if (!each.narrow) wide++;
+            else if (!each.isUnfit()) fit++;
+        }
         int narrowPlaces = k - Math.min(wide, k / 2);
+        int unfitPlaces = narrowPlaces - fit;
         List<Match> nearest = new ArrayList<>();
         for (Neighbour each : sorted)
-            if (nearest.size() < k && (!each.narrow || narrowPlaces-- > 0)) nearest.add(each.match);
+            if (nearest.size() < k && (!each.narrow || (each.isUnfit() ? unfitPlaces-- : narrowPlaces--) > 0))
+                nearest.add(each.match);
         return Collections.unmodifiableList(nearest);
+    }
+
+    private boolean isUnfit() {
+        return match.fitness() == 0 && !match.pinned();
     }
 
     private Neighbour later(Neighbour other) {

@@ -13,6 +13,9 @@ final class ShelfSearch {
     /** Lets a vector find itself at a reach of 1. */
     private static final double ROUNDING = 1e-5;
 
+    /** More than any two cosines are apart. */
+    private static final float BEHIND_ALL = 4;
+
     private final SoughtVector sought = new SoughtVector();
     private long searches;
 
@@ -42,6 +45,7 @@ final class ShelfSearch {
                 if (!best.wants(estimate)) continue;
                 Shelved shelved = shelf.rated(i);
                 if (shelved == null || anyCommon && shelved.seenBy == searches) continue;
+                if (narrow) estimate = rank(shelved.entry, estimate);
                 // on another shelf it had the same estimate
                 if (!best.has(estimate, place -> at(shelves, place) == shelved))
                     best.offer(number * Shelf.DEPTH + i, estimate);
@@ -49,6 +53,11 @@ final class ShelfSearch {
         }
         for (int place : best.numbers()) candidates.add(at(shelves, place));
         return candidates;
+    }
+
+    /** Narrow entries that are {@linkplain DhtEntry#isUnfit unfit} get the places that the others leave. */
+    private static float rank(DhtEntry entry, float nearness) {
+        return entry.narrow() && entry.isUnfit() ? nearness - BEHIND_ALL : nearness;
     }
 
     private static Shelved at(List<Shelf> shelves, int place) {
@@ -76,7 +85,7 @@ final class ShelfSearch {
         float[] cosines = new float[entries.length];
         for (int i = 0; i < entries.length; i++) {
             cosines[i] = sizes[i] == 0 ? 0 : sought.cosine(entries[i].vector());
-            if (cosines[i] + ROUNDING >= entries[i].reach()) best.offer(i, cosines[i]);
+            if (cosines[i] + ROUNDING >= entries[i].reach()) best.offer(i, rank(entries[i], cosines[i]));
         }
         for (int i : best.numbers()) found.add(Neighbour.of(entries[i], cosines[i]));
     }

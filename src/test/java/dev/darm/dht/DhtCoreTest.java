@@ -365,6 +365,26 @@ class DhtCoreTest {
                 .allMatch(Match::pinned);
     }
 
+    @Test
+    void unfitEntriesTakeThePlaceOfNoOtherThatIsAsNear() {
+        for (int vote = 0; vote < 10; vote++) {
+            DhtNet net = net("unfit-capacity = 40", 3, 1);
+            DhtEntry voted = remembered("vote " + vote, QUESTION, 0.25, START);
+            net.put("n0", SOME);
+            net.put(
+                    "n0",
+                    IntStream.range(0, 40)
+                            .mapToObj(i -> remembered("unfit " + i, QUESTION, 0, START))
+                            .toList());
+            net.put("n0", List.of(voted));
+
+            assertThat(ids(net.find("n1", QUESTION)))
+                    .hasSize(8)
+                    .contains(voted.id())
+                    .containsAll(OF_PELWICK);
+        }
+    }
+
     private static String withoutTheKey(DhtNet net) {
         return net.cluster.stream()
                 .filter(node -> net.core(node).host().owned(KEY).isEmpty())
