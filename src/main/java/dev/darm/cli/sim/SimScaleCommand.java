@@ -171,7 +171,10 @@ final class SimScaleCommand implements Callable<Integer> {
                         .resolve()
                         .withoutPath("short")
                         .withoutPath("bars")
-                        .withoutPath("swarm.churn"));
+                        .withoutPath("swarm.churn")
+                        // the devices that are extrapolated to are asked too seldom for questions to share their
+                        // messages
+                        .withoutPath("swarm.settings.poll.linger"));
         Path file = Files.createTempFile("darm-scale-", ".conf");
         try {
             return Scenario.read(Files.writeString(file, rung.root().render()), home, Simulation.invariants());

@@ -84,8 +84,8 @@ public record ScaleReport(List<Rung> rungs, double latticeWatts) {
                 .row("idle devices", "assumed", large(GOAL / AGENTS_A_DEVICE * IDLE_WATTS, "W"))
                 .row("on lattice chips", "hypothetical", large(GOAL * latticeWatts, "W"))
                 .note(
-                        "Assumed: ten questions a day for each agent, one in twenty with feedback; the fits hold far beyond what was measured; the text\n"
-                                + "  does not grow; a device holds 20,000 agents and draws 4 W when idle. The paper expects 4e+18 B and 1e+06 W.");
+                        "Assumed: ten questions a day for each agent, one in twenty with feedback, each in messages of its own; the fits hold far beyond\n"
+                                + "  what was measured; the text does not grow; a device holds 20,000 agents and draws 4 W when idle.\n  The paper expects 4e+18 B and 1e+06 W.");
     }
 
     private Line power(ToDoubleFunction<Rung> cost) {

@@ -34,7 +34,7 @@ final class ShippedRuns {
             "(home-lab|off-grid|two-sites|kubernetes|teams|team-training|router-teaching|adapter-poisoning|(v4|v5|v9|v10)-.*|swarm-evolution|swarm-niches|swarm-liars|swarm-1m)\\.conf");
 
     /** These run twice to their end. Of the others a second run goes through the first quarter only, unless the tests are {@link Thorough}. */
-    private static final Set<String> WHOLE_AGAIN = Set.of("byzantine-minority", "power-loss");
+    private static final Set<String> WHOLE_AGAIN = Set.of("byzantine-minority", "power-loss", "swarm-10k");
 
     private static final long SEED = 1;
 
