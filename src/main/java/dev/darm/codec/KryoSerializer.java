@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Akka's way to wire bytes: Kryo with registered classes of fixed ids, no object references and a size cap, for messages
- * between authenticated members. Bytes that are not exactly one message are refused with {@link MalformedBytes}.
+ * between authenticated members. Bytes that are not exactly one message are refused with {@link MalformedBytes}; but a letter that is whole
+ * arrives with {@link Unreadable} for a message that holds an impossible value.
  */
 public final class KryoSerializer extends JSerializer {
 
@@ -59,7 +60,7 @@ public final class KryoSerializer extends JSerializer {
             throw new MalformedBytes("a message of " + bytes.length + " bytes; the limit is " + maxBytes);
         WireKryo kryo = borrow();
         try (WireInput input = new WireInput(bytes)) {
-            Object message = kryo.readClassAndObject(input);
+            Object message = kryo.message(input);
             if (message == null || !input.end())
                 throw new MalformedBytes(
                         "bytes left over after a message, at " + input.total() + " of " + bytes.length);

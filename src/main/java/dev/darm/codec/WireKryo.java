@@ -20,11 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One Kryo with DARM's classes registered; used by one thread at a time. */
 final class WireKryo extends Kryo {
@@ -43,6 +45,9 @@ final class WireKryo extends Kryo {
 
     private byte[] buffer = new byte[512];
     private ByteWriter canonical = new ByteWriter();
+
+    /** Of the first canonical value in this message that cannot be. Reading goes on behind it, with null for it and for every record from there on. */
+    private @Nullable MalformedBytes refusal;
 
     WireKryo(ExtendedActorSystem system, List<WireTypes> types) {
         setRegistrationRequired(true);
@@ -63,6 +68,30 @@ final class WireKryo extends Kryo {
             if (output.getBuffer().length <= KEPT_BYTES) buffer = output.getBuffer();
             return output.toBytes();
         }
+    }
+
+    /** The message that {@code input} begins with; throws {@link MalformedBytes} or another runtime exception where it has none. */
+    @Nullable
+    Object message(Input input) {
+        try {
+            Object message = readClassAndObject(input);
+            if (refusal != null) throw refusal;
+            return message;
+        } finally {
+            refusal = null;
+        }
+    }
+
+    boolean hasRefused() {
+        return refusal != null;
+    }
+
+    /** What stands for the message that was just read, of which a value {@linkplain #hasRefused was refused}. */
+    Unreadable unreadable() {
+        Unreadable unreadable =
+                new Unreadable(String.valueOf(Objects.requireNonNull(refusal).getMessage()));
+        refusal = null;
+        return unreadable;
     }
 
     /** Any list, map, set or actor reference goes under one id, whatever class carries it. */
@@ -238,18 +267,21 @@ final class WireKryo extends Kryo {
 
         @Override
         @SuppressWarnings("ReturnsNullCollection")
-        public Canonical read(Kryo kryo, Input input, Class<? extends Canonical> wanted) {
+        public @Nullable Canonical read(Kryo kryo, Input input, Class<? extends Canonical> wanted) {
             int size = readSize(input);
             ByteReader reader = new ByteReader(input.getBuffer(), input.position(), size);
             input.setPosition(input.position() + size);
+            if (refusal != null) return null;
             try {
                 Canonical value = (Canonical) read.invoke(null, reader);
                 reader.end();
                 return value;
-            } catch (InvocationTargetException e) {
-                MalformedBytes malformed = new MalformedBytes("not a " + type.getSimpleName() + ": " + e.getCause());
-                malformed.initCause(e.getCause());
-                throw malformed;
+            } catch (InvocationTargetException | MalformedBytes e) {
+                Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
+                refusal = new MalformedBytes("not a " + type.getSimpleName() + ": "
+                        + (cause instanceof MalformedBytes ? cause.getMessage() : cause));
+                refusal.initCause(cause);
+                return null;
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
             }

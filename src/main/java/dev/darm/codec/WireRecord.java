@@ -112,21 +112,30 @@ final class WireRecord<T> extends Serializer<T> {
     }
 
     @Override
-    public T read(Kryo kryo, Input input, Class<? extends T> wanted) {
+    public @Nullable T read(Kryo kryo, Input input, Class<? extends T> wanted) {
+        WireKryo wire = (WireKryo) kryo;
         Constructor<?> constructor = prepare(kryo);
         @Nullable Object[] values = new Object[parts.length];
         for (int i = 0; i < parts.length; i++) {
             Part part = parts[i];
             Object found = read(kryo, input, part, fixed[i]);
+            if (wire.hasRefused() && isLetter(kryo)) found = wire.unreadable();
+            if (wire.hasRefused()) continue;
             if (found == null ? !part.nullable : !part.declared.holds(found))
                 throw new MalformedBytes("no " + part.declared + " as " + part.name + " of " + type.getSimpleName());
             values[part.index] = found;
         }
+        if (wire.hasRefused()) return null;
         try {
             return type.cast(constructor.newInstance(values));
         } catch (ReflectiveOperationException e) {
             throw new KryoException("not a " + type.getSimpleName() + ": " + e.getCause(), e);
         }
+    }
+
+    /** Whether this record is the outermost, and one that says who sent what is in it. */
+    private boolean isLetter(Kryo kryo) {
+        return kryo.getDepth() == 1 && Sized.Wanted.class.isAssignableFrom(type);
     }
 
     private @Nullable Object read(Kryo kryo, Input input, Part part, @Nullable Serializer<Object> serializer) {

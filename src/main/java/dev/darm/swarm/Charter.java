@@ -5,6 +5,7 @@ import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Canonical;
 import dev.darm.dht.KeySpace;
 import dev.darm.swarm.answer.Lesson;
+import dev.darm.swarm.answer.StoredResponse;
 import dev.darm.swarm.genome.Founder;
 import dev.darm.swarm.genome.Lineage;
 import dev.darm.swarm.life.LifeRules;
@@ -102,9 +103,9 @@ public record Charter(
         return new Charter(founder, keys, rules, allotment, ancestor, List.copyOf(now), stage, forgotten);
     }
 
-    /** Whether the swarm gives that sentence no more. */
-    public boolean hasForgotten(Lesson lesson) {
-        return Collections.binarySearch(forgotten, lesson.mark()) >= 0;
+    /** Whether the swarm has forgotten the sentence or the question of that response. */
+    public boolean hasForgotten(StoredResponse response) {
+        return response.marks().anyMatch(mark -> Collections.binarySearch(forgotten, mark) >= 0);
     }
 
     /** With these marks too, as far as there is room: for as many as a swarm can have sentences. */

@@ -2,14 +2,14 @@ package dev.darm.swarm;
 
 import dev.darm.codec.Hash;
 import dev.darm.dht.DhtEntry;
-import dev.darm.swarm.answer.Lesson;
+import dev.darm.swarm.answer.StoredResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * One erasure of forgotten sentences: it goes page by page through the entries of this node, and stores an empty version of each that has
- * one of them, as taught or as voted on. Every node does so, also one that hears of it late, and makes the same versions.
+ * one of them, as taught, as an answer or as a question. Every node does so, also one that hears of it late, and makes the same versions.
  */
 final class Erasure {
 
@@ -42,9 +42,8 @@ final class Erasure {
 
     private void erase(List<DhtEntry> page) {
         List<DhtEntry> emptied = page.stream()
-                .filter(entry -> Lesson.in(entry)
-                        .map(Lesson::mark)
-                        .filter(marks::contains)
+                .filter(entry -> StoredResponse.in(entry)
+                        .filter(response -> response.marks().anyMatch(marks::contains))
                         .isPresent())
                 .map(DhtEntry::emptied)
                 .toList();

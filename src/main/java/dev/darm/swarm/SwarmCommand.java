@@ -94,8 +94,8 @@ public sealed interface SwarmCommand {
     /** From now on these devices of the node are on. Without it all are. */
     record DevicesAre(SortedSet<String> online) implements SwarmCommand {}
 
-    /** Bad input that was refused before it came here, to be counted. */
-    record Complain(Complaints.Kind kind, String why) implements SwarmCommand {}
+    /** Bad input of a node, or of {@link Complaints#CLIENT}, that was refused before it came here, to be counted. */
+    record Complain(String peer, Complaints.Kind kind, String why) implements SwarmCommand {}
 
     /** The word of another node's host. */
     sealed interface Said extends SwarmCommand, WireMessage {

@@ -78,6 +78,7 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
             String node, int fleet, SwarmSettings settings, DhtSettings dht, Function<String, float[]> encoder) {
         return Guard.before(
                 SwarmCommand.class,
+                (peer, why) -> new SwarmCommand.Complain(peer, Complaints.Kind.BAD_MESSAGE, why),
                 Behaviors.setup(context -> Behaviors.withTimers(timers -> {
                     World world = WorldExtension.of(context.getSystem());
                     return new SwarmHost(
@@ -135,8 +136,8 @@ public final class SwarmHost extends AbstractBehavior<SwarmCommand> {
             case SwarmCommand.Said said -> onSaid(said);
             case SwarmCommand.Request request -> onRequest(request);
             case SwarmCommand.PeersAre(SortedMap<String, ActorRef<SwarmCommand>> now) -> onPeers(now);
-            case SwarmCommand.Complain(Complaints.Kind kind, String why) ->
-                ground.complaints().note(Complaints.CLIENT, kind, why);
+            case SwarmCommand.Complain(String peer, Complaints.Kind kind, String why) ->
+                ground.complaints().note(peer, kind, why);
             case SwarmCommand.DevicesAre(SortedSet<String> now) -> {
                 online = now;
                 if (hive != null) hive.devicesAre(now);

@@ -9,6 +9,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.actor.Letter;
 import dev.darm.broadcast.BroadcastMessage;
 import dev.darm.codec.ByteReader;
 import dev.darm.codec.CanonicalSerializer;
@@ -18,11 +19,16 @@ import dev.darm.codec.MalformedBytes;
 import dev.darm.codec.Sized;
 import dev.darm.codec.StoredEvent;
 import dev.darm.codec.StoredTypes;
+import dev.darm.codec.Unreadable;
 import dev.darm.codec.WireMessage;
 import dev.darm.codec.WireTypes;
 import dev.darm.ledger.PeerMessage;
 import dev.darm.ledger.Validator;
 import dev.darm.memory.library.LibraryMessage;
+import dev.darm.swarm.SwarmCommand;
+import dev.darm.swarm.genome.Lineage;
+import dev.darm.swarm.genome.MemoryVector;
+import dev.darm.swarm.life.DivisionMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;
@@ -76,6 +82,8 @@ class WireRoundTripTest {
         TreeSet<String> existing = new TreeSet<>();
         for (Class<?> type : ownClasses())
             if (!type.isInterface() && WireMessage.class.isAssignableFrom(type)) existing.add(type.getName());
+        // it is made where a message arrives
+        existing.remove(Unreadable.class.getName());
 
         assertThat(sampled).as("messages with a sample").isEqualTo(listed);
         assertThat(listed).as("messages named by darm.codec.wire-types").isEqualTo(existing);
@@ -126,6 +134,32 @@ class WireRoundTripTest {
                 throw new AssertionError(HexFormat.of().formatHex(bent), e);
             }
         }
+    }
+
+    @Test
+    void aWholeLetterWithAnImpossibleValueArrivesAsUnreadableAndLeavesTheNextAlone() {
+        WireMessage offer = new SwarmCommand.Dividing(
+                "beta", 1, new DivisionMessage.Offer(1, 2, Lineage.of(3), MemoryVector.BLANK, 0.5));
+        Letter letter = new Letter("beta", Hash.of("pass"), offer);
+        byte[] bytes = withNaN(WIRE.toBinary(letter));
+
+        Letter read = (Letter) ((Sized) WIRE.fromBinary(bytes)).message();
+
+        assertThat(read).extracting(Letter::from, Letter::pass).containsExactly("beta", letter.pass());
+        assertThat(((Unreadable) read.message()).why()).contains("MemoryVector", "NaN", "expected -1 to 1");
+        for (Object other : List.of(offer, List.of(letter)))
+            assertThatThrownBy(() -> WIRE.fromBinary(withNaN(WIRE.toBinary(other))))
+                    .isInstanceOf(MalformedBytes.class)
+                    .hasMessageContaining("NaN");
+        assertThatThrownBy(() -> WIRE.fromBinary(Arrays.copyOf(bytes, bytes.length - 1)))
+                .isInstanceOf(MalformedBytes.class);
+        aMessageArrivesAsItWasSent(letter);
+    }
+
+    /** The bytes of a message that is mostly a blank memory vector, with a NaN in that. */
+    private static byte[] withNaN(byte[] bytes) {
+        Arrays.fill(bytes, bytes.length / 2, bytes.length / 2 + 3, (byte) 0x7F);
+        return bytes;
     }
 
     /** Lists within lists within lists cost the sender two bytes each, and must not cost the reader its stack. */

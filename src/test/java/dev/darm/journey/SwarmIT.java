@@ -119,6 +119,7 @@ class SwarmIT {
             swarm(cluster, "feedback", "--undo", QUESTION);
             swarm(cluster, "forget", better, "--yes");
             await().atMost(PATIENCE).until(() -> guess(cluster, 1).path("text").equals(first.path("text")));
+            assertThat(swarm(cluster, "forget", QUESTION, "--yes")).contains("has forgotten 1 sentence");
 
             String fittest = cluster.get(0, "/darm/swarm").at("/top/0/lineage").asText();
             assertThat(swarm(cluster, "top")).contains("fitness");

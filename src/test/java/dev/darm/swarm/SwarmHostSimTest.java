@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.darm.actor.PeerGroup;
 import dev.darm.dht.DhtSettings;
 import dev.darm.memory.encoding.CorpusStatistics;
 import dev.darm.memory.encoding.NgramEncoder;
@@ -16,11 +19,16 @@ import dev.darm.sim.ClusterPlan;
 import dev.darm.sim.SimulatedCluster;
 import dev.darm.sim.disk.ModelledDisk;
 import dev.darm.swarm.answer.Lesson;
+import dev.darm.swarm.answer.StoredResponse;
 import dev.darm.swarm.answer.SwarmAnswer;
 import dev.darm.swarm.census.Census;
 import dev.darm.swarm.genome.Lineage;
+import dev.darm.swarm.genome.MemoryVector;
+import dev.darm.swarm.life.DivisionMessage;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -161,6 +169,63 @@ class SwarmHostSimTest {
     }
 
     @Test
+    void aForgottenQuestionLeavesEveryNodeAndIsAnsweredWithoutBeingKeptAgain() {
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            SwarmAnswer liked = ask(cluster.run(WHILE), "n0");
+            tell(cluster, "n0", replyTo -> new SwarmCommand.Judge(liked.id(), true, replyTo));
+            assertThat(stored(cluster, "n0")).hasSize(TEXT.size() + 1);
+
+            forget(cluster, "n1", "pelwick mill?");
+            SwarmAnswer again = ask(cluster.run(WHILE), "n2");
+            tell(cluster, "n2", replyTo -> new SwarmCommand.Judge(again.id(), true, replyTo));
+            cluster.run(WHILE);
+
+            assertThat(again.text()).contains("Pelwick");
+            for (String node : NODES) assertThat(stored(cluster, node)).hasSameSizeAs(TEXT);
+        }
+    }
+
+    @Test
+    void theGenomeOfAPeerThatCannotBeIsCountedAndTheSwarmGoesOn() throws ReflectiveOperationException {
+        Constructor<MemoryVector> unchecked = MemoryVector.class.getDeclaredConstructor(short[].class);
+        unchecked.setAccessible(true);
+        short[] halves = new short[MemoryVector.DIMENSIONS];
+        halves[7] = Float.floatToFloat16(Float.NaN);
+        var offer =
+                new DivisionMessage.Offer(1, Lineage.of(1).id(), Lineage.of(1, 1), unchecked.newInstance(halves), 0.5);
+        try (SimulatedCluster cluster = start()) {
+            found(cluster, "n0");
+            long epoch = look(cluster.run(WHILE), "n0").edition().epoch();
+
+            cluster.onNode(
+                    "n1",
+                    system -> system.systemActorOf(
+                            telling("n1", "n0", Collections.nCopies(3, new SwarmCommand.Dividing("n1", epoch, offer))),
+                            "peer",
+                            Props.empty()));
+
+            Census census =
+                    look(cluster.run(WHILE), "n0").censuses().firstEntry().getValue();
+            assertThat(census.service().refused()).containsExactly(Map.entry("bad-message", 3L));
+            assertThat(census.births()).isEqualTo(3);
+            assertThat(ask(cluster, "n0").text()).contains("Pelwick");
+        }
+    }
+
+    /** An actor of the node {@code from} that says {@code words} to the host of another, as that of its own would. */
+    private Behavior<SwarmCommand> telling(String from, String to, List<SwarmCommand.Dividing> words) {
+        String path = "akka://swarm@" + to + ":25520/user/swarm";
+        return Behaviors.setup(context -> {
+            PeerGroup<SwarmCommand> peers = new PeerGroup<>(from, context);
+            peers.are(new TreeMap<>(
+                    Map.of(to, ActorRefResolver.get(context.getSystem()).resolveActorRef(path))));
+            words.forEach(word -> peers.tell(to, word));
+            return Behaviors.stopped();
+        });
+    }
+
+    @Test
     void theWordOfASwarmThatHasEndedIsCounted() {
         try (SimulatedCluster cluster = start()) {
             found(cluster, "n0");
@@ -182,8 +247,8 @@ class SwarmHostSimTest {
         return ((SwarmReply.MemoryPage)
                         tell(cluster, node, replyTo -> new SwarmCommand.ListMemories(node, Optional.empty(), replyTo)))
                 .entries().stream()
-                        .flatMap(entry -> Lesson.in(entry).stream())
-                        .map(Lesson::text)
+                        .flatMap(entry -> StoredResponse.in(entry).stream())
+                        .map(response -> response.lesson().text())
                         .toList();
     }
 

@@ -17,13 +17,17 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Has the swarm forget a sentence, or all of a document or folder, with the votes on them. Only a new swarm can learn them again.",
+            "A question that it was asked is forgotten in the same way, and is not kept again.",
             "`darm forget` and `darm withdraw` do this too, for what memory has as well."
         },
         footerHeading = "%nExamples:%n",
         footer = {"  ./darm swarm forget \"The hut has a dog.\"", "  ./darm swarm forget --source notes/old/"})
 final class SwarmForgetCommand extends SwarmSubcommand {
 
-    @Parameters(paramLabel = "SENTENCE", arity = "0..1", description = "The whole sentence, as `swarm ask` shows it.")
+    @Parameters(
+            paramLabel = "SENTENCE",
+            arity = "0..1",
+            description = "The whole sentence, as `swarm ask` shows it, or question.")
     Optional<String> sentence = Optional.empty();
 
     @Option(

@@ -13,6 +13,7 @@ import dev.darm.swarm.Sealed;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.answer.Lesson;
+import dev.darm.swarm.answer.StoredResponse;
 import dev.darm.swarm.census.Population;
 import dev.darm.swarm.census.Specimen;
 import dev.darm.swarm.genome.Lineage;
@@ -142,8 +143,8 @@ public final class SwarmExport {
     /** Also without those that no node has emptied yet. */
     private static List<DhtEntry> withoutForgotten(List<DhtEntry> entries, Charter charter) {
         return entries.stream()
-                .filter(entry -> Lesson.in(entry)
-                        .filter(lesson -> !charter.hasForgotten(lesson))
+                .filter(entry -> StoredResponse.in(entry)
+                        .filter(response -> !charter.hasForgotten(response))
                         .isPresent())
                 .toList();
     }
@@ -264,7 +265,7 @@ public final class SwarmExport {
     }
 
     private Refusal refused(String why) {
-        door.tell(new SwarmCommand.Complain(Complaints.Kind.BAD_GENOME, why));
+        door.tell(new SwarmCommand.Complain(Complaints.CLIENT, Complaints.Kind.BAD_GENOME, why));
         return Refusal.badRequest("bad-genome", why, "a part of an export as `./darm swarm export` wrote it");
     }
 }

@@ -7,6 +7,7 @@ import dev.darm.swarm.Charter;
 import dev.darm.swarm.SwarmCommand;
 import dev.darm.swarm.SwarmReply;
 import dev.darm.swarm.answer.Lesson;
+import dev.darm.swarm.answer.StoredResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** The forgetting of sentences by a swarm: it looks for them among the entries of all nodes in reach, and has their marks put into the charter. */
 final class SwarmForgetting {
@@ -33,29 +36,33 @@ final class SwarmForgetting {
         this.export = export;
     }
 
-    /** Where a node cannot be searched the sentence is forgotten in any case, so none is told of as away. */
+    /** Also where it was asked as a question. Where a node cannot be searched it is forgotten in any case, so none is told of as away. */
     CompletionStage<SwarmPort.Forgotten> ofSentence(String sentence) {
-        long mark = Lesson.markOf(sentence);
-        return search(lesson -> lesson.mark() == mark)
+        Set<Long> marks =
+                new TreeSet<>(List.of(Lesson.markOf(sentence), Lesson.markOf(StoredResponse.beginningOf(sentence))));
+        return search(response -> response.marks().filter(marks::contains))
                 .thenCompose(found -> forget(
-                        found.away().isEmpty() ? found.marks() : Set.of(mark),
+                        found.away().isEmpty() ? found.marks() : marks,
                         new SwarmPort.Forgotten(found.marks().size(), List.of())));
     }
 
     CompletionStage<SwarmPort.Forgotten> ofTopics(Predicate<String> wanted) {
-        return search(lesson -> wanted.test(lesson.topic()))
+        return search(response -> wanted.test(response.lesson().topic())
+                        ? LongStream.of(response.lesson().mark())
+                        : LongStream.empty())
                 .thenCompose(found -> forget(
                         found.marks(), new SwarmPort.Forgotten(found.marks().size(), List.copyOf(found.away()))));
     }
 
-    /** Finds nothing where there is no swarm, and nothing that is forgotten already. */
-    private CompletionStage<Search> search(Predicate<Lesson> wanted) {
+    /** The marks that are {@code wanted} of each response; none where there is no swarm, and none of what is forgotten already. */
+    private CompletionStage<Search> search(Function<StoredResponse, LongStream> wanted) {
         return door.look(false).thenCompose(seen -> {
             if (seen.phase() == SwarmReply.Phase.NONE)
                 return CompletableFuture.completedStage(new Search(Set.of(), Set.of()));
             SwarmExport.requireWhole(seen);
             Charter charter = SwarmExport.charter(seen);
-            Predicate<Lesson> still = wanted.and(lesson -> !charter.hasForgotten(lesson));
+            Function<StoredResponse, LongStream> still =
+                    response -> charter.hasForgotten(response) ? LongStream.empty() : wanted.apply(response);
             CompletionStage<Search> all =
                     CompletableFuture.completedStage(new Search(new TreeSet<>(), new TreeSet<>(export.away(seen))));
             for (String node : seen.inReach())
@@ -64,7 +71,8 @@ final class SwarmForgetting {
         });
     }
 
-    private CompletionStage<Search> search(String node, Predicate<Lesson> wanted, Optional<Hash> after, Search found) {
+    private CompletionStage<Search> search(
+            String node, Function<StoredResponse, LongStream> wanted, Optional<Hash> after, Search found) {
         return door.request(replyTo -> new SwarmCommand.ListMemories(node, after, replyTo), PAGE)
                 .handle((reply, late) -> Optional.ofNullable(reply))
                 .thenCompose(reply -> {
@@ -72,7 +80,7 @@ final class SwarmForgetting {
                         found.away().add(node);
                     else if (!page.isEmpty()) {
                         for (DhtEntry entry : page)
-                            Lesson.in(entry).filter(wanted).map(Lesson::mark).ifPresent(found.marks()::add);
+                            StoredResponse.in(entry).map(wanted).ifPresent(marks -> marks.forEach(found.marks()::add));
                         return search(node, wanted, Optional.of(page.getLast().id()), found);
                     }
                     return CompletableFuture.completedStage(found);

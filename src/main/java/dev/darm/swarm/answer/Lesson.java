@@ -13,7 +13,6 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,15 +93,6 @@ public record Lesson(String topic, String text, String heading) implements Canon
     /** The one that an entry of the DHT answers with; throws {@link MalformedBytes} for any other entry. */
     public static Lesson of(DhtEntry entry) {
         return ByteReader.readAll(entry.value(), StoredResponse::read).lesson();
-    }
-
-    /** The same; empty for an entry that was emptied, or that no poll could read. */
-    public static Optional<Lesson> in(DhtEntry entry) {
-        try {
-            return entry.isEmpty() ? Optional.empty() : Optional.of(of(entry));
-        } catch (MalformedBytes e) {
-            return Optional.empty();
-        }
     }
 
     @Override

@@ -126,13 +126,17 @@ public final class PollCore {
         });
     }
 
-    /** From now on no answer is a sentence with one of these {@linkplain Lesson#mark marks}, and no vote on one is stored. */
+    /** From now on no answer is a sentence with one of these {@linkplain Lesson#mark marks}, and nothing is stored of such a sentence or question. */
     public void forgottenAre(Set<Long> marks) {
         forgotten = marks;
     }
 
-    private boolean isForgotten(Lesson lesson) {
-        return !forgotten.isEmpty() && forgotten.contains(lesson.mark());
+    private boolean isForgotten(StoredResponse response) {
+        return !forgotten.isEmpty() && response.marks().anyMatch(forgotten::contains);
+    }
+
+    private boolean isToBeKept(Polled poll) {
+        return settings.remember() && (forgotten.isEmpty() || !isForgotten(poll.stored()));
     }
 
     private void lookUp(
@@ -163,7 +167,7 @@ public final class PollCore {
         if (match.value().length == 0) return Optional.empty();
         try {
             return Optional.of(ByteReader.readAll(match.value(), StoredResponse::read))
-                    .filter(response -> !isForgotten(response.lesson()));
+                    .filter(response -> !isForgotten(response));
         } catch (MalformedBytes e) {
             complaints.note("the DHT", Complaints.Kind.BAD_MESSAGE, String.valueOf(e.getMessage()));
             return Optional.empty();
@@ -250,8 +254,7 @@ public final class PollCore {
         if (given.size() > settings.awaitingFeedback()) given.pollFirstEntry();
         answers++;
         // nobody waits for it; where it fails, it is tried again with the next such answer
-        if (settings.remember() && !isForgotten(poll.lesson()))
-            poll.unjudged(hands.now()).ifPresent(entry -> hands.store(entry, failure -> {}));
+        if (isToBeKept(poll)) poll.unjudged(hands.now()).ifPresent(entry -> hands.store(entry, failure -> {}));
         Lesson lesson = poll.lesson();
         double agreement = weights[poll.answer] / Slate.sum(weights);
         waiting.answered()
@@ -312,7 +315,7 @@ public final class PollCore {
             if (since != null && since.number > poll.storedBefore) poll.overtaken(since.vote);
         }
         poll.unstored = false;
-        if (settings.remember() && !isForgotten(poll.lesson())) store(poll, poll.entry(good, now), done);
+        if (isToBeKept(poll)) store(poll, poll.entry(good, now), done);
         else done.accept(Optional.empty());
     }
 

@@ -153,11 +153,8 @@ final class Polled {
                 .toList();
     }
 
-    /** As much of the question as is stored. */
     private String beginning() {
-        int end = Math.min(question.length(), StoredResponse.LONGEST_QUESTION);
-        if (end > 1 && Character.isHighSurrogate(question.charAt(end - 1))) end--;
-        return question.substring(0, end);
+        return StoredResponse.beginningOf(question);
     }
 
     /** Leaves out what users rejected as an answer to this question, and what no slate has room for. */
@@ -197,7 +194,7 @@ final class Polled {
         remembered.put(lesson().text(), vote);
     }
 
-    /** The entry by which the DHT remembers this question and its answer until a user judges that; empty where it has one. Only the very same vector finds it, so it takes no vote's place. */
+    /** The entry by which the DHT remembers this question and its answer until a user judges that; empty where it has one. Only the very same vector finds it, and behind all votes. */
     Optional<DhtEntry> unjudged(Instant now) {
         String text = lesson().text();
         if (remembered.containsKey(text) || keptWithoutVote.contains(text)) return Optional.empty();
@@ -213,7 +210,8 @@ final class Polled {
         return DhtEntry.of(entryId(), vector.values(), stored().bytes(), fitness, written, SAME_QUESTION, false);
     }
 
-    private StoredResponse stored() {
+    /** The answer that was given, with this question. */
+    StoredResponse stored() {
         StoredResponse given = responses.getFirst();
         long agent = voices.values().stream()
                 .flatMap(List::stream)
