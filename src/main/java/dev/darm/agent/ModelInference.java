@@ -14,6 +14,7 @@ import dev.darm.memory.recall.Tier;
 import dev.darm.model.Prompt;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
  * hypothetical document embeddings, Gao et al. 2022).
  *
  * <p>A model is asked to answer from numbered sources only and to cite them. Of what it wrote, a sentence is kept when each number and
- * name in it, and half of its other words, stand in a source that it cites; all its words, where it only repeats the question. Where none is kept, or none is cited, the caller falls back to
+ * name in it, and half of its other words, stand in a source that it cites; all its words, where it only repeats the question. One that is a source with other words in the
+ * place of some gives way to that source's own. Where none is kept, or none is cited, the caller falls back to
  * {@link Extraction} and tells the reason.
  */
 public final class ModelInference {
@@ -173,7 +175,7 @@ public final class ModelInference {
         for (int number : numbers)
             if (number < 1 || number > candidates.size())
                 return new Refused("the model cited [%d] of %d sources".formatted(number, candidates.size()));
-        List<String> kept = new ArrayList<>();
+        Set<String> kept = new LinkedHashSet<>();
         Set<Integer> bearing = new TreeSet<>();
         List<String> faults = new ArrayList<>();
         boolean citesFirst = CITATION.matcher(written.strip()).lookingAt();
@@ -185,7 +187,7 @@ public final class ModelInference {
             String sentence = withoutCitations(citing);
             String why = unsupported(sentence, question, numbered(own, candidates));
             if (why.isEmpty()) {
-                kept.add(sentence);
+                kept.addAll(faithful(sentence, question, numbered(own, candidates)));
                 bearing.addAll(own);
             } else faults.add(why);
         }
@@ -223,6 +225,14 @@ public final class ModelInference {
         return !against.getOrDefault(true, List.of()).isEmpty()
                 && against.getOrDefault(false, List.of()).stream()
                         .noneMatch(text -> Terms.of(text).containsAll(terms));
+    }
+
+    /** {@code sentence}; or what it cites, where it has put words of its own into that. */
+    private static List<String> faithful(String sentence, String question, List<Candidate> cited) {
+        SourceWords known = new SourceWords(question, cited);
+        List<String> claims =
+                cited.stream().map(one -> oneLine(one.claim().text())).toList();
+        return claims.stream().anyMatch(claim -> known.replacesWordsOf(claim, sentence)) ? claims : List.of(sentence);
     }
 
     /** Why the sources do not bear a sentence out; empty when they do. */

@@ -77,6 +77,29 @@ final class SourceWords {
         return asked.containsAll(said) && !said.stream().allMatch(this::hasStem);
     }
 
+    /**
+     * Whether {@code sentence} is {@code claim} with words that no source has in the place of some of its own: "The heater burns diesel" for "… burns propane".
+     * Words alone cannot tell whether they mean the same.
+     */
+    boolean replacesWordsOf(String claim, String sentence) {
+        List<String> said = said(sentence);
+        List<String> stated = Terms.informative(claim);
+        for (int from = 0, to; from < said.size(); from = to + 1) {
+            for (to = from; to < said.size() && !asked.contains(said.get(to)) && !hasStem(said.get(to)); ) to++;
+            if (to == from) continue;
+            // in the claim: where the gap begins, and the first word from there on that the sentence has
+            int gap = from == 0 ? 0 : stated.indexOf(said.get(from - 1)) + 1;
+            if (from > 0 && gap == 0) continue;
+            int next = gap;
+            while (next < stated.size() && !said.contains(stated.get(next))) next++;
+            if (next > gap
+                    && (to == said.size()
+                            || next == stated.size()
+                            || stated.get(next).equals(said.get(to)))) return true;
+        }
+        return false;
+    }
+
     /** The informative terms of {@code text}, without a "yes" or "no" that opens it. */
     static List<String> said(String text) {
         return Terms.informative(YES_OR_NO.matcher(text).replaceFirst(""));

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ModelInferenceTest {
 
@@ -100,6 +102,29 @@ class ModelInferenceTest {
 
         assertThat(accepted.text()).isEqualTo("Artery listens on port 25520. The port is TCP.");
         assertThat(accepted.cut()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            What does the heater run on? | The heater burns propane.                 | The heater burns diesel.
+            What does the heater run on? | The heater burns propane in cold nights.  | The heater burns diesel in cold nights.
+            What does the heater run on? | The heater burns propane in cold nights.  | Yes, the heater burns diesel.
+            Where is the valve?          | The valve sits just behind the water butt. | The valve sits just behind the heap.
+            What eats the seedlings?     | Slugs eat the seedlings in wet weather.   | Pigeons eat the seedlings in wet weather.
+            Was verbrennt die Heizung?   | Die alte Heizung verbrennt Propan.        | Die alte Heizung verbrennt Diesel.
+            """)
+    void aSourceWithAnotherWordInItGivesWayToTheSource(String question, String claim, String written) {
+        var verdict = ModelInference.check(written + " [1]", question, List.of(candidate(Tier.LTM, claim, 0.9)));
+
+        assertThat(((ModelInference.Accepted) verdict).text()).isEqualTo(claim);
+    }
+
+    @Test
+    void aWordThatTakesThePlaceOfNoneOfItsSourceStays() {
+        String written = "Artery simply listens on TCP port 25520.";
+
+        assertThat(((ModelInference.Accepted) check(written + " [1]", candidates)).text())
+                .isEqualTo(written);
     }
 
     @Test
