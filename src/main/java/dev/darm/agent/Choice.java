@@ -66,6 +66,7 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
             if (read.get() == Portion.Answers.BEST)
                 return isPlain() ? Optional.empty() : Optional.of(Portion.Answers.ALL);
         }
+        if (found.candidates().isEmpty()) return Optional.empty();
         if (!found.unread()) return forModel ? Optional.empty() : toReadAgain();
         if (forModel || Trouble.isToldBy(found.question(timely.question()))) return Optional.of(Portion.Answers.ALL);
         return LiteralAnswer.is(direct, timely.question(), timely.found())

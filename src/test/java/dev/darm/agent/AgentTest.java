@@ -255,6 +255,18 @@ class AgentTest {
     }
 
     @Test
+    void whereNothingWasFoundWithoutTheEncoderThatIsSaid() {
+        AgentWorld world = start(false);
+        TestProbe<Answer> reply = world.kit.createTestProbe(Answer.class);
+        world.agent.tell(new Agent.Ask(QUESTION, MemoryFilter.NONE, reply.getRef()));
+
+        Found none = new Found.Context(List.of(), Map.of(), Map.of(), List.of(), Set.of(), true, false);
+        world.recall.expectMessageClass(Recall.Lookup.class).replyTo().tell(none);
+
+        assertThat(reply.receiveMessage().reason()).contains("Memory holds nothing on", Extraction.UNREAD);
+    }
+
+    @Test
     void aMemoryThatDoesNotAnswerInTimeIsNoAbstention() {
         AgentWorld world = start(false);
         AgentSettings hasty =

@@ -74,7 +74,9 @@ public sealed interface Found {
 
         /** The same with other candidates. */
         public Context with(List<Candidate> others) {
-            return new Context(others, weights, meant, unwanted, known, unread && !others.isEmpty(), narrow);
+            // where nothing was found, it says that the sentence encoder was missing
+            boolean still = unread && (candidates.isEmpty() || !others.isEmpty());
+            return new Context(others, weights, meant, unwanted, known, still, narrow);
         }
 
         /** The same with candidates that a reranker has read. */
