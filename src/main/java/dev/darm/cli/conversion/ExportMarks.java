@@ -11,7 +11,8 @@ final class ExportMarks {
 
     /** Boxes without a tick in a list of tasks; those of forms and menus are none. */
     private static final String OPEN_TASKS = "li input[type=checkbox][disabled]:not([checked]),"
-            + " ul[class*=task] input[type=checkbox]:not([checked])";
+            + " ul[class*=task] input[type=checkbox]:not([checked]),"
+            + " li input[type=checkbox]:not([name], [id], :is(form, nav) *):not([checked])";
 
     private static final String DONE_TASKS = OPEN_TASKS.replace(":not([checked])", "[checked]");
 

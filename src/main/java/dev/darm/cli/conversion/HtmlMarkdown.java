@@ -145,6 +145,7 @@ final class HtmlMarkdown {
 
     /** The Markdown of {@code root} and all below it; takes out of the tree what is noise. */
     static String of(Element root) {
+        StruckClasses.mark(root);
         ExportMarks.spellOut(root);
         root.select(NOISE).remove();
         root.select(STRUCK_CELLS).attr("style", "text-decoration: line-through");

@@ -99,6 +99,7 @@ final class PdfMarkdown {
         private final Map<PDFont, Letters> fonts = new IdentityHashMap<>();
         private final List<Word> words = new ArrayList<>();
         private final List<TextPosition> signs = new ArrayList<>();
+        private Set<TextPosition> struck = Set.of();
         private double height = 1;
 
         /** Whether the line is at its end, unless a denominator comes. */
@@ -113,6 +114,12 @@ final class PdfMarkdown {
             height = Math.max(1, page.getCropBox().getHeight());
             if (page.getRotation() % 180 != 0)
                 height = Math.max(1, page.getCropBox().getWidth());
+        }
+
+        @Override
+        protected void writePage() throws IOException {
+            struck = PdfStrikes.among(getCurrentPage(), getCharactersByArticle());
+            super.writePage();
         }
 
         @Override
@@ -150,6 +157,7 @@ final class PdfMarkdown {
             StringBuilder word = new StringBuilder();
             TextPosition first = letters.getFirst();
             for (TextPosition letter : letters) {
+                if (struck.contains(letter)) continue;
                 String text = letter.getUnicode();
                 if (isRaised(letter, first) && isExponent(text, word)) text = Superscript.behind(word, text);
                 // a soft hyphen that is drawn is a hyphen
@@ -158,8 +166,13 @@ final class PdfMarkdown {
                     word.append(
                             LIGATURE.matcher(text).find() ? Normalizer.normalize(text, Normalizer.Form.NFKC) : text);
             }
-            if (!word.isEmpty())
-                words.add(new Word(letters.getFirst().getXDirAdj(), end(letters.getLast()), word.toString()));
+            if (!word.isEmpty()) words.add(new Word(first.getXDirAdj(), end(letters.getLast()), word.toString()));
+            else if (struck.contains(first) && !words.isEmpty()) {
+                // the gap that it leaves parts no columns
+                Word before = words.getLast();
+                if (first.getXDirAdj() - before.right() < size(first))
+                    words.set(words.size() - 1, new Word(before.left(), end(letters.getLast()), before.text()));
+            }
         }
 
         /** Whether {@code sign} is smaller and higher than the one with which its word begins. */

@@ -26,6 +26,7 @@ import org.apache.pdfbox.pdmodel.encryption.StandardProtectionPolicy;
 import org.apache.pdfbox.pdmodel.font.PDType1Font;
 import org.apache.pdfbox.pdmodel.font.Standard14Fonts.FontName;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationStrikeout;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.pdmodel.interactive.form.PDTextField;
 import org.apache.pdfbox.util.Matrix;
@@ -79,6 +80,43 @@ class PdfMarkdownTest {
         Path file = folder.resolve(name);
         document.save(file.toFile());
         return file;
+    }
+
+    @Test
+    void whatALineOrAnAnnotationStrikesOutIsLeftOutAndWhatARuleCrossesIsNot() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            PDPage page = new PDPage(PDRectangle.A4);
+            page.setCropBox(new PDRectangle(20, 30, 500, 700));
+            document.addPage(page);
+            PDType1Font font = new PDType1Font(FontName.HELVETICA);
+            try (PDPageContentStream out = new PDPageContentStream(document, page)) {
+                write(out, font, 10, 600, "The key is in the drawer.");
+                out.addRect(70, 602.5f, font.getStringWidth("The key is in the drawer.") / 100, 0.6f);
+                out.fill();
+                write(out, font, 10, 560, "The fee is 40 65 euros.");
+                line(out, 70 + font.getStringWidth("The fee is ") / 100, font.getStringWidth("40") / 100, 563);
+                write(out, font, 10, 520, "The gate is underlined.");
+                line(out, 70, font.getStringWidth("The gate is underlined.") / 100, 518.5f);
+                write(out, font, 10, 480, "The grid runs through this.");
+                line(out, 40, 400, 483);
+                write(out, font, 10, 440, "The boat is for sale.");
+            }
+            float end = 70 + font.getStringWidth("The boat is for sale.") / 100;
+            PDAnnotationStrikeout note = new PDAnnotationStrikeout();
+            note.setQuadPoints(new float[] {70, 449, end, 449, 70, 437.5f, end, 437.5f});
+            page.setAnnotations(List.of(note));
+
+            assertThat(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF))
+                    .containsSubsequence(
+                            "The fee is 65 euros.", "The gate is underlined.", "The grid runs through this.")
+                    .doesNotContain("drawer", "boat");
+        }
+    }
+
+    private static void line(PDPageContentStream out, float x, float length, float y) throws IOException {
+        out.moveTo(x, y);
+        out.lineTo(x + length, y);
+        out.stroke();
     }
 
     @Test
