@@ -25,6 +25,7 @@ class TasksInAnswersTest {
                 - [x] Paint the fence of the yard
                 - [ ] Renew the passport by 3 May 2026
                 - [ ] Order the gravel for the drive
+                - [ ] The water bill is paid
 
                 Todo: migrate the billing database to Postgres
                 """);
@@ -61,6 +62,7 @@ class TasksInAnswersTest {
     @CsvSource({
         "Did we repair the gutter of the barn?, Repair the gutter",
         "Is the gutter of the barn repaired yet?, Repair the gutter",
+        "Is the water bill paid?, The water bill",
         "When was the passport renewed?, Renew the passport",
         "Has the billing database been migrated to Postgres?, migrate",
         "Did Ruben send the budget to the auditor?, Ruben to send",

@@ -19,7 +19,7 @@ final class CountedDays {
 
     /** It ends its sentence: "in 14 days after signing" counts from elsewhere. */
     private static final Pattern AHEAD = Pattern.compile(
-            "(?i)\\b(?:arrives?|comes?|coming|starts?|begins?|expires?|due|leaves?|ends?|returns?|back|place) in "
+            "(?i)\\b(?:arrives?|comes?|coming|starts?|begins?|expires?|due|leaves?|ends?|returns?|back|place|(?:appointment|check|exam|inspection|meeting|party|trip|visit|wedding) is) in "
                     + COUNT + "(?=[.!](?: |$)|$| at \\d)");
 
     private static final Pattern BEHIND =

@@ -50,6 +50,8 @@ final class MarkdownInline {
                     + "|(?:(?:pasted )?image[mn]?|img|pic(?:ture)?|photo|foto|bild|grafik|screen ?shot|bildschirmfoto|untitled)(?:[\\d _.:-]|at|[ap]m){0,40}+)"
                     + "]\\([^)\\n]{0,500}\\)(?![.,;]| \\p{Ll})");
 
+    private static final Pattern NOTE_OF_WORDS = Pattern.compile("\\S{1,60} .{0,60}?\\p{L}{2}");
+
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
 
     /** That of a wiki. One of several lines stays, for a blank line in its place would cut the sentence. */
@@ -95,6 +97,7 @@ final class MarkdownInline {
                     case '`' -> code(at);
                     case '!' -> text.startsWith("[", at + 1) ? image(at + 1) : at;
                     case '[' -> text.startsWith("[", at + 1) ? noteLink(at) : link(at);
+                    case '^' -> text.startsWith("[", at + 1) ? inlineNote(at) : at;
                     case '<' -> tag(at);
                     case '&' -> entity(at);
                     case '{' -> template(at);
@@ -156,6 +159,24 @@ final class MarkdownInline {
         keepLineBreaks(close + 1, end);
         Matcher attributes = ATTRIBUTES.matcher(text).region(end + 1, text.length());
         return attributes.lookingAt() ? attributes.end() : end + 1;
+    }
+
+    /**
+     * A footnote of Obsidian or Pandoc in its place, {@code ^[its words]}: a sentence of its own behind a sentence, and an aside within one. Without a space
+     * in it, it is an exponent or an expression.
+     */
+    private int inlineNote(int at) {
+        int close = closing(at + 1, '[', ']');
+        if (at == 0
+                || close < 0
+                || !NOTE_OF_WORDS.matcher(text).region(at + 2, close).lookingAt()) return at;
+        String note = plain(text.substring(at + 2, close));
+        boolean sentence =
+                Assertion.closed(text.substring(Math.max(0, at - 8), at).stripTrailing());
+        if (!Character.isWhitespace(text.charAt(at - 1))) out.append(' ');
+        if (sentence) out.append(note).append(Assertion.closed(note) ? "" : ".");
+        else out.append('(').append(note.replaceFirst("\\.$", "")).append(')');
+        return close + 1;
     }
 
     private int image(int at) {

@@ -29,6 +29,15 @@ final class NoteMarks {
 
     private static final Pattern TASK = Pattern.compile(
             "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\\\?\\[([ xX/<>-])\\\\?]\\s+|(" + STATES + ")\\s+)(\\S.*)");
+
+    /** A box as people type it, or a program for texts draws it. Several in a line, and one before a bare yes or no, are the choices of a form. */
+    private static final Pattern BARE_BOX = Pattern.compile(
+            "(\\s*+)(?:(?:[-*+] ++)?(?:(?<open>\u2610)|[\u2611\u2612]\uFE0F?) *+|\\\\?\\[(?:(?<blank> )|[xX])\\\\?] ++)"
+                    + "(?!(?i:yes|no)\\W*+$|.*(?:[\u2610-\u2612]|\\[[ xX]\\\\?]))(?<words>\\S.*)");
+
+    /** When a task of Logseq is planned or due, as in Org mode. */
+    private static final Pattern PLANNING = Pattern.compile("(\\s++)(SCHEDULED|DEADLINE): <(\\d{4}-[^>]{1,60})>\\s*+");
+
     private static final Pattern FIELD =
             Pattern.compile("(\\s*(?:[-*+]\\s+)?)([\\p{L}_][\\p{L}\\p{N} _-]{0,58})::\\s+(\\S.*)");
 
@@ -99,13 +108,30 @@ final class NoteMarks {
         if (text.contains("){:")) text = SIZE_OF_A_PICTURE.matcher(text).replaceAll("");
         if (text.contains("- #+")) text = HINT_AS_ITEM.matcher(text).replaceFirst("$1Note:");
         if (text.contains("# ")) text = TASK_AS_HEADING.matcher(text).replaceFirst("$1");
-        return field(task(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text));
+        if (text.contains(": <")) text = planned(text);
+        return field(task(asItem(text.contains("%%") ? COMMENT.matcher(text).replaceAll("") : text)));
     }
 
     /** {@code line} with "To do:" in the place of a box without a tick, and "Done:" in that of a ticked one. Words such as WAITING stay: outside notes they are just that. */
     static String box(String line) {
-        Matcher task = TASK.matcher(line);
-        return task.matches() && task.group(2) != null ? task(line) : line;
+        String item = asItem(line);
+        Matcher task = TASK.matcher(item);
+        return task.matches() && task.group(2) != null ? task(item) : line;
+    }
+
+    /** {@code line} as a task of Markdown, where it begins with a box. */
+    private static String asItem(String line) {
+        Matcher box = BARE_BOX.matcher(line);
+        if (line.length() > LONGEST || !box.matches()) return line;
+        boolean open = box.group("open") != null || box.group("blank") != null;
+        return box.group(1) + (open ? "- [ ] " : "- [x] ") + box.group("words");
+    }
+
+    private static String planned(String line) {
+        Matcher plan = PLANNING.matcher(line);
+        return plan.matches()
+                ? "%s(%s %s)".formatted(plan.group(1), plan.group(2).toLowerCase(Locale.ROOT), plan.group(3))
+                : line;
     }
 
     /** Whether {@code line} is a task that was dropped. */

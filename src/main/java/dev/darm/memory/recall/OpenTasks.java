@@ -13,10 +13,14 @@ import java.util.regex.Pattern;
  */
 public final class OpenTasks {
 
+    /** Those of chores that do not end in -ed. */
+    private static final String PARTICIPLES =
+            "done|paid|sent|bought|sold|written|made|built|set|cut|put|read|fed|hung|laid|taken|given|chosen|found|swept|mown|sown|dug|drawn|shut|told|brought";
+
     /** Whether, when or by whom something was done. */
     private static final Pattern ASKS_IF_DONE = Pattern.compile(
             "(?i)\\s*+(?:(?:when )?(?:did|was|were|has|have|had) |who (?:did |has \\p{L}+ed |\\p{L}{2,}ed |sent |paid |bought |wrote |made )"
-                    + "|(?:is|are) .{1,200} (?:done|\\p{L}{2,}ed)(?: yet| already)?\\W*+$)");
+                    + "|(?:is|are) .{1,200} (?:\\p{L}{2,}ed|" + PARTICIPLES + ")(?: yet| already)?\\W*+$)");
 
     /** Words of a question on the task itself: "Did we agree to repair the gutter?" */
     private static final Pattern ON_THE_TASK = Pattern.compile(

@@ -13,6 +13,7 @@ class CountedDaysTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         The clay arrives in three days.         | 2026-03-07
+        The boiler check is in two weeks.       | 2026-03-18
         The permit expires in 2 weeks.          | 2026-03-18
         A week ago the kiln broke.              | 2026-02-25
         I fired it ten days ago.                | 2026-02-22

@@ -250,6 +250,37 @@ class NotesTest {
     }
 
     @Test
+    void aBoxThatWasTypedOrDrawnIsATaskButForTheChoicesOfAForm() {
+        String boxes = "\u2610 The van is booked.\n\u2612 The meter is read.\n\n[ ] The kettle is packed.\n";
+
+        for (String name : List.of("a.md", "a.txt"))
+            assertThat(claims(name, boxes))
+                    .containsExactly(
+                            "To do: The van is booked.", "Done: The meter is read.", "To do: The kettle is packed.");
+        assertThat(claims("a.md", "# Cover\n\n\u2610 The car is insured \u2612 The van is insured\n\n\u2612 No\n"))
+                .noneMatch(claim -> claim.contains("To do") || claim.contains("Done"));
+    }
+
+    @Test
+    void aFootnoteInItsPlaceIsASentenceOrAnAside() {
+        assertThat(
+                        claims(
+                                "a.md",
+                                "The van is from Odo.^[The hire cost 85 pounds] The lift^[see the plan] takes 400 kg. The term x^[n] is small.\n"))
+                .containsExactly(
+                        "The van is from Odo.",
+                        "The hire cost 85 pounds.",
+                        "The lift (see the plan) takes 400 kg.",
+                        "The term x^[n] is small.");
+    }
+
+    @Test
+    void aTaskOfLogseqHasItsDay() {
+        assertThat(claims("a.md", "- TODO The skeg is patched\n  SCHEDULED: <2027-01-09 Sat>\n"))
+                .containsExactly("To do: The skeg is patched (scheduled 2027-01-09 Sat)");
+    }
+
+    @Test
     void theSameLineInTwoNotesIsTwoFacts() {
         String line = "Owner: Ruben\nService day: Monday\n";
 
