@@ -121,6 +121,15 @@ class PastAnswersTest {
     }
 
     @Test
+    void whatBeginsLaterDoesNotSayWhenSomethingIsNow() throws IOException {
+        agent.learn("gym.md", "The Lindow gym opens at 6.");
+        agent.learn("news.md", "From 1 June 2097 the Lindow gym opens at 8.");
+
+        assertThat(agent.ask("When does the Lindow gym open now?").text()).isEqualTo("The Lindow gym opens at 6.");
+        assertThat(agent.ask("When does the Lindow gym open?").text()).isEqualTo("The Lindow gym opens at 6.");
+    }
+
+    @Test
     void aSentenceThatNamesItsDaysAnswersForThoseAndNoOthers() throws IOException {
         agent.learn("club.md", """
                 Ada Brandt was the treasurer from 2019 to 2021.
