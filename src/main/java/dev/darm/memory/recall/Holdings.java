@@ -359,7 +359,7 @@ final class Holdings {
     }
 
     /**
-     * The first {@code most} by {@link ScoreFusion}, or by fused rank where no sentence vector is near, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
+     * The first {@code most} by {@link ScoreFusion}, each claim once; then the counterparts of the contested ones among them, and what stands beside the best.
      *
      * @param question its vectors, as far as they are to count
      * @param english whether the question is, so that its sentence vector can be trusted
@@ -399,7 +399,11 @@ final class Holdings {
             found = ScoreFusion.of(
                     found,
                     one -> lexical.getOrDefault(one.key(), 0.0),
-                    one -> cosines.computeIfAbsent(one.key(), key -> likeness.meaning.applyAsDouble(claimId(key))));
+                    one -> cosines.computeIfAbsent(
+                            one.key(), key -> likeness.meaning().applyAsDouble(claimId(key))));
+        else if (!byVector.isEmpty())
+            found = ScoreFusion.withNgrams(
+                    found, one -> lexical.getOrDefault(one.key(), 0.0), one -> likeness.ngrams(one.key()));
         for (Fusion.Fused<MemoryKey> fused : found) {
             if (chosen.size() == most) break;
             MemoryKey key = preferred(fused.key());
@@ -524,13 +528,6 @@ final class Holdings {
         return both.stream().limit(depth).map(ExactScan.Match::key).toList();
     }
 
-    /** Tells how much a memory is like a question: the cosines of their vectors, 0 where either has none. */
-    private record Likeness(
-            List<String> terms,
-            ToDoubleFunction<MemoryKey> shortTerm,
-            ToDoubleFunction<MemoryKey> longTerm,
-            ToDoubleFunction<Hash> meaning) {}
-
     /**
      * @param near the cosines of sentence vectors that are known already
      * @param byNgrams whether those of n-grams are wanted: each is gathered from sixty places in memory
@@ -557,8 +554,8 @@ final class Holdings {
                                 List.of(claim.source()),
                                 claim.heading(),
                                 claim.confidence(),
-                                question.shortTerm.applyAsDouble(key),
-                                question.meaning.applyAsDouble(key.id()),
+                                question.ngrams(key),
+                                question.meaning().applyAsDouble(key.id()),
                                 lexical,
                                 fused,
                                 Optional.empty(),
@@ -569,8 +566,8 @@ final class Holdings {
                         .filter(entry -> counts(entry, filter))
                         .flatMap(entry -> withdrawn.rest(entry, filter))
                         .map(filter::seen)
-                        .map(entry ->
-                                candidate(EntryPlaces.asked(entry, question.terms), question, lexical, fused, filter));
+                        .map(entry -> candidate(
+                                EntryPlaces.asked(entry, question.terms()), question, lexical, fused, filter));
     }
 
     /** An entry whose other side came after the time that is asked for was not contested then; nor is one whose other side was withdrawn. */
@@ -584,8 +581,8 @@ final class Holdings {
                 entry.sources(),
                 entry.heading(),
                 entry.confidence(),
-                question.longTerm.applyAsDouble(new MemoryKey(Tier.LTM, entry.commitment())),
-                question.meaning.applyAsDouble(entry.claim().id()),
+                question.ngrams(new MemoryKey(Tier.LTM, entry.commitment())),
+                question.meaning().applyAsDouble(entry.claim().id()),
                 lexical,
                 fused,
                 Optional.of(entry.commitment()),

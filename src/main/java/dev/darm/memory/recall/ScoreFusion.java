@@ -8,13 +8,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The order in which memories are worth reading for a question that has a sentence vector: by a weighted sum of scores (a convex combination, Bruch, Gai and
+ * The order in which memories are worth reading for a question: by a weighted sum of scores (a convex combination, Bruch, Gai and
  * Ingber 2023). Their ranks would hide that the nearest vectors lie close together, and the best words far apart.
  */
 final class ScoreFusion {
 
     /** The weight of the cosine, beside the lexical score as a share of the highest. Chosen on the sets {@code guides-1} to {@code guides-6}, and on minutes and chats. */
     private static final double MEANING = 7;
+
+    /** The same of n-grams, where there is no sentence vector. On XQuAD and on conversations 3 did no better. */
+    private static final double NGRAMS = 1;
 
     /** So many of the best by words go first, however far their vectors lie: a sentence encoder knows nothing of a serial number. */
     private static final int BY_WORDS = 2;
@@ -54,6 +57,11 @@ final class ScoreFusion {
         double[] words = found.stream().mapToDouble(lexical).toArray();
         double[] cosines = found.stream().mapToDouble(meaning).toArray();
         return order(words, cosines, place -> 0, BY_WORDS).map(found::get).toList();
+    }
+
+    /** The same by the cosines of n-grams, −1 to 1, which tell less than the words do. */
+    static <T> List<T> withNgrams(List<T> found, ToDoubleFunction<T> lexical, ToDoubleFunction<T> ngrams) {
+        return of(found, lexical, one -> ngrams.applyAsDouble(one) * NGRAMS / MEANING);
     }
 
     private static Stream<Integer> order(double[] words, double[] cosines, IntToDoubleFunction gain, int first) {
