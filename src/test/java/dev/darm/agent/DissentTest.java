@@ -83,6 +83,22 @@ class DissentTest {
         }
     }
 
+    @Test
+    void aDateOrAHolderThatTwoDocumentsGiveInOtherWordsIsToldAsSuch() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("rivers.md", "# Rivers\n\nThe Orrin bridge opened on 3 June 1988.");
+            agent.learn("town.md", "# Town\n\nThe opening of the Orrin bridge was on June 9, 1988.");
+            agent.learn("2024-05-01.md", "Brixa is headquartered in Oslo.");
+            agent.learn("2025-05-01.md", "Brixa has its headquarters in Turku.");
+
+            Answer opened = agent.ask("When did the Orrin bridge open?");
+            Answer seat = agent.ask("Where is Brixa headquartered?");
+
+            assertThat(opened.otherwise()).hasSize(1);
+            assertThat(seat.text()).contains("Turku");
+        }
+    }
+
     private static Candidate said(String heading, String text) {
         return Corpus.candidate(Tier.LTM, heading, text, new SourceRef(heading + text, 1, Hash.of(heading + text)));
     }

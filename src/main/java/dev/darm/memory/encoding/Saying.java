@@ -90,6 +90,10 @@ public final class Saying {
             auch weitere weiterer zweite etwa ungefahr rund fast meistens manchmal oft vielleicht oder mindestens hochstens zwischen
             aussi environ presque souvent parfois peut-etre ou autre deuxieme moins entre tambien casi alrededor unos quizas otro otra segundo menos""");
 
+    /** One of several things, what was so once, and a day of something that has many. */
+    private static final Pattern ONE_OF_MANY = Pattern.compile(
+            "^One of | used to (?:have|be|cost) |^(?:An? (?:payment|instal+ment)|(?:The |Monthly )?[Rr]ent) .{0,80}?due on \\d{1,2} \\p{Lu}| (?:nightly|backup|snapshot) was ");
+
     private static final Set<String> POINTING = StopWords.words("""
             it its this that these those they their he she his her both such er sie es dies diese dieser dieses il elle ils elles cela ce c'est
             ella ellos ellas esto este esta some several many einige manche certains algunos""");
@@ -266,6 +270,7 @@ public final class Saying {
     private boolean isOpen() {
         if (words.isEmpty() || text.strip().endsWith("?") || POINTING.contains(words.getFirst()) || has(ROOM))
             return true;
+        if (ONE_OF_MANY.matcher(text).find()) return true;
         boolean happened =
                 words.stream().anyMatch(word -> HAPPENED.matcher(word).matches());
         return happened && !has(ONCE) && !has(IS_SO);
