@@ -86,7 +86,7 @@ final class WireKryo extends Kryo {
         return refusal != null;
     }
 
-    /** What stands for the message that was just read, of which a value {@linkplain #hasRefused was refused}. */
+    /** The stand-in for the message that was just read, of which a value {@linkplain #hasRefused was refused}. */
     Unreadable unreadable() {
         Unreadable unreadable =
                 new Unreadable(String.valueOf(Objects.requireNonNull(refusal).getMessage()));
