@@ -38,10 +38,10 @@ final class PdfStrikes extends PDFGraphicsStreamEngine {
     /** A page with more is a drawing. */
     private static final int MOST_STROKES = 2_000;
 
-    /** The operators for paths, for where they lie, and for forms that may have more. */
+    /** The operators for paths, for where they lie and how wide, and for forms that may have more. */
     private static final Set<String> DRAWING = Set.of(
-            "q", "Q", "cm", "m", "l", "c", "v", "y", "h", "re", "S", "s", "f", "F", "f*", "B", "B*", "b", "b*", "n",
-            "Do");
+            "q", "Q", "cm", "w", "gs", "m", "l", "c", "v", "y", "h", "re", "S", "s", "f", "F", "f*", "B", "B*", "b",
+            "b*", "n", "Do");
 
     private final List<Stroke> strokes = new ArrayList<>();
 
@@ -62,8 +62,22 @@ final class PdfStrikes extends PDFGraphicsStreamEngine {
         for (PDAnnotation note : page.getAnnotations()) if (note instanceof PDAnnotationStrikeout out) drawn.add(out);
         Set<TextPosition> struck = Collections.newSetFromMap(new IdentityHashMap<>());
         for (List<TextPosition> article : letters)
-            for (Stroke stroke : drawn.strokes) struck.addAll(struckBy(stroke, article));
+            for (Stroke stroke : drawn.strokes) {
+                List<TextPosition> crossed = struckBy(stroke, article);
+                if (!crossed.isEmpty() && !drawn.isOneOfStripes(stroke)) struck.addAll(crossed);
+            }
         return struck;
+    }
+
+    /** Two lines close together are a double stroke; more are a shade. */
+    private boolean isOneOfStripes(Stroke stroke) {
+        return strokes.stream()
+                        .filter(other -> Math.abs(other.left - stroke.left) < THICKEST
+                                && Math.abs(other.height - stroke.height) < 2 * THICKEST)
+                        .mapToLong(other -> Math.round(4 * other.height))
+                        .distinct()
+                        .count()
+                > 2;
     }
 
     private static List<TextPosition> struckBy(Stroke stroke, List<TextPosition> letters) {
@@ -85,7 +99,9 @@ final class PdfStrikes extends PDFGraphicsStreamEngine {
             size = Math.max(size, Math.abs(letter.getYScale()));
         }
         // a bar through one letter makes another sign of it
-        boolean fits = crossed.size() > 1
+        boolean fits = (crossed.size() > 1
+                        || crossed.size() == 1
+                                && crossed.getFirst().getUnicode().matches("\\d"))
                 && left - stroke.left < size
                 && stroke.right - right < size
                 && inked > (right - left) / 2;
@@ -167,6 +183,8 @@ final class PdfStrikes extends PDFGraphicsStreamEngine {
 
     @Override
     public void strokePath() {
+        // a marker draws its colour behind the words as one broad line
+        if (transformWidth(getGraphicsState().getLineWidth()) > THICKEST) path.clear();
         paint();
     }
 
@@ -177,7 +195,7 @@ final class PdfStrikes extends PDFGraphicsStreamEngine {
 
     @Override
     public void fillAndStrokePath(int windingRule) {
-        paint();
+        strokePath();
     }
 
     @Override

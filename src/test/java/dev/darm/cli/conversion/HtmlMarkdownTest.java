@@ -297,6 +297,8 @@ class HtmlMarkdownTest {
             <form><ul><li><input type=checkbox> By mail</ul></form><ul><li><input type=checkbox id=menu> Guides</ul> ¦ - By mail - Guides
             <style>.c1{color:red}.c2,.c3{text-decoration:line-through}</style><p>It costs <span class='c1 c3'>40</span> <span class=c1>65</span> euros.</p> ¦ It costs ~~40~~ 65 euros.
             <style>.a:hover,.is-checked{text-decoration:line-through}@media print{.b{text-decoration:line-through}}</style><p class='a b is-checked'>It is washed.</p> ¦ It is washed.
+            <style>/* a */ .price{text-decoration:line-through}.price.now{text-decoration:none}</style><p>It costs <span class=price>40</span> <span class='price now'>65</span> euros.</p> ¦ It costs ~~40~~ 65 euros.
+            <style>td.a{text-decoration:line-through}.b{/* text-decoration:line-through */}@media print{.x{color:red}.c{text-decoration:line-through}}</style><p class='a b c'>It is new.</p><p>So is this.</p> ¦ It is new. So
             <ul class='inline-task-list'><li class=checked>It is washed.</li><li><p>It is oiled.</p></li></ul> ¦ - It is washed. - To do: It is oiled.
             <ac:task-list><ac:task><ac:task-id>7</ac:task-id><ac:task-status>incomplete</ac:task-status><ac:task-body>It is oiled.</ac:task-body></ac:task></ac:task-list> ¦ - To do: It is oiled.
             <span class=selected-value>2</span><span class=selected-value>4</span>                      ¦ 2, 4

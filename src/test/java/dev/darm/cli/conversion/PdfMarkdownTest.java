@@ -100,6 +100,12 @@ class PdfMarkdownTest {
                 write(out, font, 10, 480, "The grid runs through this.");
                 line(out, 40, 400, 483);
                 write(out, font, 10, 440, "The boat is for sale.");
+                for (int stripe = 0; stripe < 12; stripe++)
+                    line(out, 70, font.getStringWidth("The dome is shaded.") / 100, 397 + stripe);
+                write(out, font, 10, 400, "The dome is shaded.");
+                out.setLineWidth(12);
+                line(out, 70 + font.getStringWidth("Dogs are ") / 100, font.getStringWidth("not") / 100, 363);
+                write(out, font, 10, 360, "Dogs are not allowed.");
             }
             float end = 70 + font.getStringWidth("The boat is for sale.") / 100;
             PDAnnotationStrikeout note = new PDAnnotationStrikeout();
@@ -108,7 +114,11 @@ class PdfMarkdownTest {
 
             assertThat(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF))
                     .containsSubsequence(
-                            "The fee is 65 euros.", "The gate is underlined.", "The grid runs through this.")
+                            "The fee is 65 euros.",
+                            "The gate is underlined.",
+                            "The grid runs through this.",
+                            "The dome is shaded.",
+                            "Dogs are not allowed.")
                     .doesNotContain("drawer", "boat");
         }
     }
