@@ -187,7 +187,7 @@ public final class ModelInference {
             String sentence = withoutCitations(citing);
             String why = unsupported(sentence, question, numbered(own, candidates));
             if (why.isEmpty()) {
-                kept.addAll(faithful(sentence, question, numbered(own, candidates)));
+                kept.add(faithful(sentence, question, numbered(own, candidates)));
                 bearing.addAll(own);
             } else faults.add(why);
         }
@@ -227,12 +227,16 @@ public final class ModelInference {
                         .noneMatch(text -> Terms.of(text).containsAll(terms));
     }
 
-    /** {@code sentence}; or what it cites, where it has put words of its own into that. */
-    private static List<String> faithful(String sentence, String question, List<Candidate> cited) {
-        SourceWords known = new SourceWords(question, cited);
-        List<String> claims =
-                cited.stream().map(one -> oneLine(one.claim().text())).toList();
-        return claims.stream().anyMatch(claim -> known.replacesWordsOf(claim, sentence)) ? claims : List.of(sentence);
+    /** {@code sentence}; or the claim of which it is a copy with words of its own, and none of another that it cites. */
+    private static String faithful(String sentence, String question, List<Candidate> cited) {
+        double borneOut = new SourceWords(question, cited).share(sentence);
+        for (Candidate one : cited) {
+            SourceWords its = new SourceWords(question, List.of(one));
+            String claim = oneLine(one.claim().text());
+            if (its.share(sentence) == borneOut && its.replacesWordsOf(claim, sentence))
+                return claim.replaceFirst("(?<![.!?])$", ".");
+        }
+        return sentence;
     }
 
     /** Why the sources do not bear a sentence out; empty when they do. */

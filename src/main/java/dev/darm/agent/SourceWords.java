@@ -84,8 +84,10 @@ final class SourceWords {
     boolean replacesWordsOf(String claim, String sentence) {
         List<String> said = said(sentence);
         List<String> stated = Terms.informative(claim);
+        // a yes vouches for the words of the question too
+        Set<String> free = YES_OR_NO.matcher(sentence).lookingAt() ? Set.of() : asked;
         for (int from = 0, to; from < said.size(); from = to + 1) {
-            for (to = from; to < said.size() && !asked.contains(said.get(to)) && !hasStem(said.get(to)); ) to++;
+            for (to = from; to < said.size() && !free.contains(said.get(to)) && !hasStem(said.get(to)); ) to++;
             if (to == from) continue;
             // in the claim: where the gap begins, and the first word from there on that the sentence has
             int gap = from == 0 ? 0 : stated.indexOf(said.get(from - 1)) + 1;

@@ -110,6 +110,7 @@ class ModelInferenceTest {
             What does the heater run on? | The heater burns propane in cold nights.  | The heater burns diesel in cold nights.
             What does the heater run on? | The heater burns propane in cold nights.  | Yes, the heater burns diesel.
             Where is the valve?          | The valve sits just behind the water butt. | The valve sits just behind the heap.
+            Does the heater burn diesel? | The heater burns propane in cold nights.  | Yes, the heater burns diesel in cold nights.
             What eats the seedlings?     | Slugs eat the seedlings in wet weather.   | Pigeons eat the seedlings in wet weather.
             Was verbrennt die Heizung?   | Die alte Heizung verbrennt Propan.        | Die alte Heizung verbrennt Diesel.
             """)
@@ -117,6 +118,17 @@ class ModelInferenceTest {
         var verdict = ModelInference.check(written + " [1]", question, List.of(candidate(Tier.LTM, claim, 0.9)));
 
         assertThat(((ModelInference.Accepted) verdict).text()).isEqualTo(claim);
+    }
+
+    @Test
+    void aSentenceThatJoinsTwoSourcesStays() {
+        String written = "The ticket costs 12 euros per person, up from 10 euros.";
+        List<Candidate> prices = List.of(
+                candidate(Tier.LTM, "The ticket costs 10 euros a head.", 0.9),
+                candidate(Tier.LTM, "The ticket costs 12 euros a head.", 0.9));
+
+        assertThat(((ModelInference.Accepted) ModelInference.check(written + " [1][2]", "How much?", prices)).text())
+                .isEqualTo(written);
     }
 
     @Test
