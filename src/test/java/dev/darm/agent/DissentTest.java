@@ -86,8 +86,8 @@ class DissentTest {
     @Test
     void aDateOrAHolderThatTwoDocumentsGiveInOtherWordsIsToldAsSuch() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
-            agent.learn("rivers.md", "# Rivers\n\nThe Orrin bridge opened on 3 June 1988.");
-            agent.learn("town.md", "# Town\n\nThe opening of the Orrin bridge was on June 9, 1988.");
+            agent.learn("notes.md", "The Orrin bridge opened on 3 June 1988.");
+            agent.learn("wiki.md", "The opening of the Orrin bridge was on June 9, 1988.");
             agent.learn("2024-05-01.md", "Brixa is headquartered in Oslo.");
             agent.learn("2025-05-01.md", "Brixa has its headquarters in Turku.");
 

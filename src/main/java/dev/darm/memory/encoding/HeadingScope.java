@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -40,22 +39,17 @@ public final class HeadingScope {
 
     /** Whether {@code text} below {@code heading} and {@code other} below {@code otherHeading} speak of the same and cannot both be true. */
     public static boolean disagree(String heading, String text, String otherHeading, String other) {
-        return disagreeByWords(text, other) && !tellApart(heading, text, otherHeading, other)
-                || Particular.differ(text, other)
-                        && !tellApart(heading, text, otherHeading, other, HeadingScope::areCases);
+        return mayDisagree(text, other) && !tellApart(heading, text, otherHeading, other);
     }
 
     /** Whether they do under some headings, which hardly any two sentences do. */
     public static boolean mayDisagree(String text, String other) {
-        return disagreeByWords(text, other) || Particular.differ(text, other);
-    }
-
-    private static boolean disagreeByWords(String text, String other) {
         // two remarks may tell two cases apart: "…; for children", "…; for adults"
         boolean oneRemark = text.contains("; ") != other.contains("; ");
         Saying said = Saying.of(text);
-        return said.isSure() && said.disagrees(Saying.of(other)) && !Particular.agree(text, other)
-                || oneRemark && withoutRemark(text).disagrees(withoutRemark(other));
+        return said.isSure() && said.disagrees(Saying.of(other))
+                || oneRemark && withoutRemark(text).disagrees(withoutRemark(other))
+                || Particular.differ(text, other);
     }
 
     /**
@@ -79,28 +73,14 @@ public final class HeadingScope {
 
     /** Whether what {@code text} says below {@code heading} and {@code other} below {@code otherHeading} may be of two things. */
     static boolean tellApart(String heading, String text, String otherHeading, String other) {
-        return tellApart(heading, text, otherHeading, other, HeadingScope::differ);
-    }
-
-    private static boolean tellApart(
-            String heading,
-            String text,
-            String otherHeading,
-            String other,
-            BiPredicate<HeadingScope, HeadingScope> by) {
         // too long to be compared by words, so only the same heading surely leads to the same thing
         if (Math.max(heading.length(), otherHeading.length()) > Saying.LONGEST) return !heading.equals(otherHeading);
         Set<String> said = new HashSet<>(Terms.of(text));
         said.retainAll(Terms.of(other));
-        return by.test(new HeadingScope(heading, said), new HeadingScope(otherHeading, said));
+        return new HeadingScope(heading, said).differ(new HeadingScope(otherHeading, said));
     }
 
     private boolean differ(HeadingScope other) {
-        return areCases(other) || !terms.equals(other.terms) && (!isText() || !other.isText());
-    }
-
-    /** Whether they head two parts, kinds or times of one thing. Only that sets apart sentences which name their thing themselves. */
-    private boolean areCases(HeadingScope other) {
         Set<String> both = new HashSet<>(terms);
         both.retainAll(other.terms);
         Set<String> either = new HashSet<>(terms);
@@ -111,7 +91,7 @@ public final class HeadingScope {
                 .anyMatch(term -> CASES.contains(term) || YEAR.matcher(term).matches())) return true;
         // "North pump" and "South pump", or "Prices" and "Prices of the sauna"
         if (!both.isEmpty() && !TEXTS.containsAll(either)) return true;
-        return !period().equals(other.period());
+        return !isText() || !other.isText() || !period().equals(other.period());
     }
 
     /** Whether nothing but a kind of text can be told from it: "Town newsletter", or no heading at all. */

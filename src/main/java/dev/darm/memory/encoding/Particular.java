@@ -31,18 +31,8 @@ record Particular(Set<String> of, Given value) {
 
     /** Whether two sentences give one particular values that cannot both be true. */
     static boolean differ(String text, String other) {
-        return compared(text, other).orElse(false);
-    }
-
-    /** Whether they give it values that may be one. */
-    static boolean agree(String text, String other) {
-        return !compared(text, other).orElse(true);
-    }
-
-    /** Whether the values exclude each other; empty unless both are of one particular. */
-    private static Optional<Boolean> compared(String text, String other) {
-        return of(text).flatMap(
-                        one -> of(other).filter(two -> one.of.equals(two.of)).map(two -> one.excludes(two.value)));
+        return of(text).flatMap(one -> of(other).filter(two -> one.of.equals(two.of) && one.excludes(two.value)))
+                .isPresent();
     }
 
     private static Optional<Particular> of(String text) {
@@ -53,6 +43,8 @@ record Particular(Set<String> of, Given value) {
         return switch (value) {
             case Day one ->
                 other instanceof Day two
+                        // what is due or closes in two years may do so in each
+                        && !(of.contains(ParticularReader.DUE) && differ(one.year, two.year))
                         && (differ(one.year, two.year) || differ(one.month, two.month) || differ(one.day, two.day));
             case Count one -> other instanceof Count two && one.number != two.number;
             case Person one -> other instanceof Person two && !mayBeOne(one, two);

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  */
 final class ParticularReader {
 
+    /** Among the terms of what is due or closes on a day. */
+    static final String DUE = "ofdue";
+
     private static final int LONGEST = 160;
     private static final int MONTHS = 12;
 
@@ -33,7 +36,7 @@ final class ParticularReader {
             razing    demolished|demolition|(?:pulled|torn|knocked) down
             signing   signed|signing
             wedding   married|wedding|wed
-            degree    graduated|graduation
+            degree    graduated(?= from)|graduation(?= from)
             printing  published|publication|came out|first edition
             founding  founded|founding|established|incorporated|incorporation
             birth     born|birth
@@ -45,7 +48,7 @@ final class ParticularReader {
             inhabitants  inhabitants|residents|population|people live
             employees    employees|employs|workers|staff(?: members)?|headcount|workforce|people work
             members      members|membership
-            floors       floors|store?ys?|stories
+            floors       floors|store?ys?
             seats        seats(?:\\s+spectators)?|seating capacity
             """);
 
@@ -94,11 +97,21 @@ final class ParticularReader {
 
     /** Leaves room for another value, or tells of something that recurs. */
     private static final Pattern LOOSE = Pattern.compile(
-            "[;?(]|\\b(?i:not|no|never|if|unless|or|about|around|roughly|nearly|almost|approximately|over|under|than|least|most|between|before|after|since|by(?= \\d)"
+            "[;?(]|^(?:He|She|They|His|Her|Their|Its?(?! was in| is in)|This|That)\\b|\\b(?i:not|no|never|if|unless|or|about|around|roughly|nearly|almost|approximately|over|under|than|least|most|between|before|after|since|by(?= \\d)"
                     + "|might|could|would|should|planned|expected|originally|to be|also|another|one of|some|each|every|last year|next year|again"
-                    + "|nightly|daily|weekly|monthly|quarterly|yearly|annual|backups?|builds?|jobs?|newsletter|magazine|rent|invoice|bill|fair|festival|season|used to)\\b|n't");
+                    + "|nightly|daily|weekly|monthly|quarterly|yearly|annual|backups?|builds?|jobs?|newsletter|magazine|rent|invoice|bill|fair|festival|season|used to|today|tonight|tomorrow|left|free)\\b|n't");
 
     private static final Pattern PAST = Pattern.compile("\\b(?:was|were|had|former|previous|until|moved)\\b");
+
+    /** Who completed the marathon may do so again. */
+    private static final Pattern DEED = Pattern.compile(
+            "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?:the |\\p{Lu}|\\d)");
+
+    /** A count is a state, and no way or gift from one to another. */
+    private static final Pattern STATE =
+            Pattern.compile("\\b(?:has|have|is|are|employs|seats(?= \\d)|live|work|stands)\\b|:");
+
+    private static final Pattern DIRECTED = Pattern.compile("\\b(?:from|to|for)\\b");
     private static final Pattern INDEFINITE = Pattern.compile("\\b[Aa]n?\\b");
     private static final Pattern SLASHED = Pattern.compile("\\b(\\d\\d?)/(\\d\\d?)/(\\d{4})\\b");
     private static final Pattern YEAR =
@@ -186,7 +199,8 @@ final class ParticularReader {
     /** Who opened "a branch" may open another. */
     private static Optional<Particular> event(String rest, Particular.Day day) {
         return named(rest, EVENTS)
-                .filter(said -> !INDEFINITE.matcher(said).find())
+                .filter(said ->
+                        !INDEFINITE.matcher(said).find() && !DEED.matcher(rest).find())
                 .flatMap(said -> of(said, day));
     }
 
@@ -212,6 +226,7 @@ final class ParticularReader {
     }
 
     private static Optional<Particular> counted(String text) {
+        if (!STATE.matcher(text).find() || DIRECTED.matcher(text).find()) return Optional.empty();
         return only(NUMBER, text).flatMap(number -> {
             String rest = without(text, number.start(), number.end());
             int small = SMALL_NUMBERS.indexOf(number.group().toLowerCase(Locale.ROOT));

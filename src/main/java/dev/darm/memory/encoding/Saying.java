@@ -92,7 +92,7 @@ public final class Saying {
 
     /** One of several things, what was so once, and a day of something that has many. */
     private static final Pattern ONE_OF_MANY = Pattern.compile(
-            "^One of | used to (?:have|be|cost) |^(?:An? (?:payment|instal+ment)|(?:The |Monthly )?[Rr]ent) .{0,80}?due on \\d{1,2} \\p{Lu}| (?:nightly|backup|snapshot) was ");
+            "^One of | used to (?:have|be|cost) |^An? (?:payment|instal+ment) | (?:nightly|backup|snapshot) was ");
 
     private static final Set<String> POINTING = StopWords.words("""
             it its this that these those they their he she his her both such er sie es dies diese dieser dieses il elle ils elles cela ce c'est
