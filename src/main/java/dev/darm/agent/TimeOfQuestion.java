@@ -30,9 +30,11 @@ record TimeOfQuestion(String question, Found.Context found) {
     private static final Pattern ANOTHER_TIME = Pattern.compile(
             "(?i)(?<!\\p{L})(?:was|were|did|will|when|long|former|previous|next|future|period|years?|wann|lange|quand|cu[a\u00E1]ndo)(?!\\p{L})");
 
-    /** With these even "when" asks for the present: "When does the gym open now?" */
-    private static final Pattern NOW = Pattern.compile(
-            "(?i)(?<!\\p{L}|from |until |till |by |ab |bis )(?:now|nowadays|currently|these days|at the moment|jetzt|derzeit|zurzeit|maintenant|actuellement|ahora|actualmente)(?!\\p{L})");
+    /** The "when" of a question that asks for the present all the same: "When does the gym open now?" */
+    private static final Pattern WHEN_NOW = Pattern.compile(
+            "(?i)^\\W*+(?:when|wann|quand|cu[a\u00E1]ndo)"
+                    + "(?=.*(?<!\\p{L}|from |until |till |by |ab |bis )"
+                    + "(?:now|nowadays|currently|these days|at the moment|jetzt|derzeit|zurzeit|maintenant|actuellement|ahora|actualmente)(?!\\p{L}))");
 
     /** The best so many finds are looked at. */
     private static final int LOOKED_AT = 12;
@@ -52,8 +54,9 @@ record TimeOfQuestion(String question, Found.Context found) {
                     .map(then -> asAsked.at(then, stated))
                     .orElse(asAsked);
         return PRESENT.matcher(question).find()
-                        && (!ANOTHER_TIME.matcher(question).find()
-                                || NOW.matcher(question).find())
+                        && !ANOTHER_TIME
+                                .matcher(WHEN_NOW.matcher(question).replaceFirst(""))
+                                .find()
                 ? asAsked.on(today, stated)
                 : asAsked;
     }

@@ -50,7 +50,11 @@ final class MarkdownInline {
                     + "|(?:(?:pasted )?image[mn]?|img|pic(?:ture)?|photo|foto|bild|grafik|screen ?shot|bildschirmfoto|untitled)(?:[\\d _.:-]|at|[ap]m){0,40}+)"
                     + "]\\([^)\\n]{0,500}\\)(?![.,;]| \\p{Ll})");
 
-    private static final Pattern NOTE_OF_WORDS = Pattern.compile("\\S{1,60} .{0,60}?\\p{L}{2}");
+    private static final Pattern NOTE_OF_WORDS =
+            Pattern.compile("(?<=[^\\s(][^\\s(]|[^\\s(] )\\^\\[\\S{1,60} .{0,60}?\\p{L}{2}");
+
+    private static final Pattern BEHIND_A_SENTENCE = Pattern.compile("(?<=[.!?] ?)");
+    private static final Pattern BEFORE_A_SENTENCE = Pattern.compile("\\s*+(?:$|\\p{Lu})");
 
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
 
@@ -163,16 +167,26 @@ final class MarkdownInline {
 
     /**
      * A footnote of Obsidian or Pandoc in its place, {@code ^[its words]}: a sentence of its own behind a sentence, and an aside within one. Without a space
-     * in it, it is an exponent or an expression.
+     * in it, or behind one letter, it is an exponent or an expression.
      */
     private int inlineNote(int at) {
         int close = closing(at + 1, '[', ']');
-        if (at == 0
-                || close < 0
-                || !NOTE_OF_WORDS.matcher(text).region(at + 2, close).lookingAt()) return at;
+        if (close < 0
+                || !NOTE_OF_WORDS
+                        .matcher(text)
+                        .region(at, close)
+                        .useTransparentBounds(true)
+                        .lookingAt()) return at;
         String note = plain(text.substring(at + 2, close));
-        boolean sentence =
-                Assertion.closed(text.substring(Math.max(0, at - 8), at).stripTrailing());
+        boolean sentence = BEHIND_A_SENTENCE
+                        .matcher(text)
+                        .region(at, at)
+                        .useTransparentBounds(true)
+                        .lookingAt()
+                && BEFORE_A_SENTENCE
+                        .matcher(text)
+                        .region(close + 1, text.length())
+                        .lookingAt();
         if (!Character.isWhitespace(text.charAt(at - 1))) out.append(' ');
         if (sentence) out.append(note).append(Assertion.closed(note) ? "" : ".");
         else out.append('(').append(note.replaceFirst("\\.$", "")).append(')');

@@ -275,6 +275,14 @@ class NotesTest {
     }
 
     @Test
+    void whatOnlyLooksLikeAFootnoteOrABoxStays() {
+        assertThat(claims("a.md", "The value e^[i times pi] is real.\n\n[x] marks the place of the chest.\n"))
+                .noneMatch(claim -> claim.contains("(") || claim.contains("Done"));
+        assertThat(claims("a.md", "The fee is approx.^[as of May] 40 euros a day.\n"))
+                .anyMatch(claim -> claim.contains("(as of May) 40 euros"));
+    }
+
+    @Test
     void aTaskOfLogseqHasItsDay() {
         assertThat(claims("a.md", "- TODO The skeg is patched\n  SCHEDULED: <2027-01-09 Sat>\n"))
                 .containsExactly("To do: The skeg is patched (scheduled 2027-01-09 Sat)");
