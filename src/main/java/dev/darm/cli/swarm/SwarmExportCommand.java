@@ -40,6 +40,8 @@ final class SwarmExportCommand extends SwarmSubcommand {
         boolean runs = phase.equals("running");
         if (!runs && !phase.equals("stopped"))
             throw new Failure(ExitCode.UNAVAILABLE, "nothing to export. " + SwarmStatusCommand.headline(before));
+        // before anybody's question is refused for it
+        if (!partial) SwarmFile.requireAllInReach(swarm.get("/export"));
         try (Interruption interruption = Interruption.listen(out, "`./darm swarm start` lets the swarm go on")) {
             save(swarm, runs, out, interruption);
         }

@@ -49,17 +49,22 @@ final class SwarmFile {
                         cursor.isEmpty()
                                 ? "/export"
                                 : "/export?cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8));
-                if (!partial && !page.path("away").isEmpty())
-                    throw new Failure(
-                            ExitCode.UNAVAILABLE,
-                            "nothing was saved, for " + page.path("away")
-                                    + " cannot be reached; --partial saves what the others have");
+                if (!partial) requireAllInReach(page);
                 tell(out);
                 return NodeApi.JSON.convertValue(page, SwarmExport.Page.class);
             });
         } catch (IOException e) {
             throw new Failure(ExitCode.DATA, "cannot write " + saved.file() + ": " + Reason.of(e));
         }
+    }
+
+    /** Fails where {@code page} of an export names nodes that are away. */
+    static void requireAllInReach(JsonNode page) {
+        if (page.path("away").isEmpty()) return;
+        throw new Failure(
+                ExitCode.UNAVAILABLE,
+                "nothing was saved, for " + SwarmLoss.away(page)
+                        + " cannot be reached; --partial saves what the others have");
     }
 
     private void tell(PrintWriter out) {

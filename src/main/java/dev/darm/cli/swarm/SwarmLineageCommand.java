@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.node.ExitCode;
 import dev.darm.scenario.report.Markup;
 import dev.darm.swarm.census.MullerPlot;
+import dev.darm.swarm.genome.Lineage;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,12 @@ final class SwarmLineageCommand extends SwarmSubcommand {
     private static String legend(List<MullerPlot.Band> escaped) {
         StringJoiner legend = new StringJoiner(" &nbsp; ");
         for (MullerPlot.Band band : escaped)
-            legend.add("<span style=\"color: %s\">■</span>&nbsp;%s".formatted(band.colour(), band.lineage()));
+            legend.add("<span style=\"color: %s\">■</span>&nbsp;%s"
+                    .formatted(
+                            band.colour(),
+                            band.lineage().equals(Lineage.FOUNDER.brief())
+                                    ? "lineages that stayed small"
+                                    : band.lineage()));
         return legend.toString();
     }
 

@@ -24,8 +24,13 @@ public final class SwarmLoss {
         if (!loss.path("away").isEmpty())
             out.printf(
                     "Of the swarm's nodes %s could not be searched; when they are back, `./darm swarm forget` finds what only they hold.%n",
-                    StreamSupport.stream(loss.path("away").spliterator(), false)
-                            .map(JsonNode::asText)
-                            .collect(Collectors.joining(", ")));
+                    away(loss));
+    }
+
+    /** The names of the nodes that {@code reply} says were out of reach. */
+    static String away(JsonNode reply) {
+        return StreamSupport.stream(reply.path("away").spliterator(), false)
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(", "));
     }
 }

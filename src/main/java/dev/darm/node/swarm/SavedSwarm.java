@@ -3,6 +3,7 @@ package dev.darm.node.swarm;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.darm.codec.Hash;
 import dev.darm.codec.MalformedBytes;
 import dev.darm.swarm.CharterEdition;
 import dev.darm.swarm.Sealed;
@@ -27,12 +28,16 @@ import java.util.function.Function;
 
 /**
  * A swarm in a file, the same for real nodes and the simulator: lines of JSON. The first has the charter, the others a piece each, and the last says how many
- * pieces there were, so that a file which was cut short is noticed. Every method that reads throws {@link Damaged} for what is no such file.
+ * pieces there were and has a hash of all lines, so that a file which was cut short or rearranged is noticed. Every method that reads throws {@link Damaged} for what is no such file.
  */
 public record SavedSwarm(Path file) {
 
     private static final String BEGINNING = "{\"darmSwarm\":";
     private static final int VERSION = 1;
+
+    /** Characters that hold a seal and the counts behind it. */
+    private static final int END_OF_A_LINE = 100;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The things that a file holds. */
@@ -64,6 +69,9 @@ public record SavedSwarm(Path file) {
         private int line;
         private int agents;
 
+        /** Of the lines so far. */
+        private Hash hash = Hash.ZERO;
+
         private Pieces() throws IOException {
             this.from = Files.newBufferedReader(file);
         }
@@ -71,9 +79,13 @@ public record SavedSwarm(Path file) {
         /** Empty behind the last. */
         public Optional<Piece> next() throws IOException {
             if (line == 0) charter();
+            String before = hash.hex();
             JsonNode read = line();
-            if (read.has("pieces") && read.path("pieces").asInt() == line - 2 && from.readLine() == null)
-                return Optional.empty();
+            if (read.has("pieces") && read.path("pieces").asInt() == line - 2 && from.readLine() == null) {
+                // earlier builds wrote none
+                if (read.path("hash").asText(before).equals(before)) return Optional.empty();
+                throw new Damaged(file, "is damaged: a line was changed, moved or repeated");
+            }
             if (!read.has("piece")) throw new Damaged(file, "is cut short, or lacks lines");
             Piece piece = new Piece(
                     read.path("piece").asText(),
@@ -95,6 +107,7 @@ public record SavedSwarm(Path file) {
         private JsonNode line() throws IOException {
             String text = from.readLine();
             line++;
+            if (text != null) hash = behind(hash, text);
             try {
                 return text == null ? JSON.missingNode() : JSON.readTree(text);
             } catch (JsonProcessingException e) {
@@ -182,23 +195,41 @@ public record SavedSwarm(Path file) {
         part.toFile().deleteOnExit();
         Contents written = new Contents(0, 0);
         try (Writer to = Files.newBufferedWriter(part)) {
-            to.write(JSON.createObjectNode().put("darmSwarm", VERSION).put("charter", page.piece()) + "\n");
+            Hash hash = write(
+                    to,
+                    Hash.ZERO,
+                    JSON.createObjectNode().put("darmSwarm", VERSION).put("charter", page.piece()));
             int pieces = 0;
             for (String next = page.next(); next != null; next = page.next(), pieces++) {
                 page = pageAt.apply(next);
                 written = new Contents(written.agents + page.agents(), written.memories + page.memories());
-                to.write(JSON.createObjectNode()
+                hash = write(
+                        to,
+                        hash,
+                        JSON.createObjectNode()
                                 .put("piece", page.piece())
                                 .put("agents", page.agents())
-                                .put("memories", page.memories())
-                        + "\n");
+                                .put("memories", page.memories()));
             }
-            to.write(JSON.createObjectNode().put("pieces", pieces) + "\n");
+            write(to, hash, JSON.createObjectNode().put("pieces", pieces).put("hash", hash.hex()));
         }
         try (FileChannel whole = FileChannel.open(part, StandardOpenOption.WRITE)) {
             whole.force(true);
         }
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         return written;
+    }
+
+    /** Returns the hash of the lines with this one. */
+    private static Hash write(Writer to, Hash before, JsonNode line) throws IOException {
+        String text = line.toString();
+        to.write(text + "\n");
+        return behind(before, text);
+    }
+
+    /** A line is known by its end, which has the {@linkplain Sealed seal} of its piece; that tells of damage within it, and so names the line. */
+    private static Hash behind(Hash before, String line) {
+        String end = line.substring(Math.max(0, line.length() - END_OF_A_LINE));
+        return Hash.of(before.toBytes(), end.getBytes(StandardCharsets.UTF_8));
     }
 }

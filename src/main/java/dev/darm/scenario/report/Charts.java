@@ -1,5 +1,6 @@
 package dev.darm.scenario.report;
 
+import dev.darm.gateway.port.Plural;
 import dev.darm.scenario.report.Plot.Lane;
 import dev.darm.scenario.report.Plot.Span;
 import dev.darm.scenario.report.RunSummary.Ask;
@@ -51,13 +52,22 @@ final class Charts {
 
     private void swarm(SwarmSummary swarm) {
         lines("Right answers of the swarm, by topic", swarm.satisfaction(), "percent");
-        charts.add(new Chart(
-                "Lineages (Muller plot)",
-                swarm.lineages().svg(),
-                false,
-                List.of(),
-                "Time runs from the first question to the last. The height of a band is the share of a lineage, drawn within that of its ancestor;"
-                        + " grey are lineages that stayed small."));
+        if (swarm.lineages().hasLineages())
+            charts.add(new Chart(
+                    "Lineages (Muller plot)",
+                    swarm.lineages().svg(),
+                    false,
+                    List.of(),
+                    "Time runs from the first question to the last. The height of a band is the share of a lineage, drawn within that of its ancestor;"
+                            + " grey are lineages that stayed small."));
+        else
+            charts.add(
+                    new Chart(
+                            "Lineages (Muller plot)",
+                            "",
+                            false,
+                            List.of(),
+                            "No lineage came to one agent in a hundred, so there is none to draw. sim/swarm-evolution.conf has few agents and many generations."));
         lines("Population", swarm.numbers(), "agents");
         lines("Generation", List.of(swarm.generation()), "divisions since the founder");
         if (swarm.madeUpAtMost() > 0) lines("Agents that liars made up", List.of(swarm.madeUp()), "percent");
@@ -75,8 +85,8 @@ final class Charts {
                 plot,
                 "Faults against commits",
                 List.of("height of the chain"),
-                Figures.count(run.faults().size())
-                        + " faults above, the height of the chain below; shaded: a fault was at"
+                Plural.of(run.faults().size(), "fault")
+                        + " above, the height of the chain below; shaded: a fault was at"
                         + " work. A flat line is a time without commits. " + ended(heights));
     }
 

@@ -3,7 +3,8 @@ package dev.darm.swarm.census;
 import dev.darm.swarm.genome.Lineage;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -17,7 +18,7 @@ public record MullerPlot(List<Band> bands) {
     private static final int MOST_BANDS = 60;
 
     /** A clade that never had this share is drawn as a part of its ancestor. */
-    private static final double LEAST_SHARE = 0.04;
+    private static final double LEAST_SHARE = 0.01;
 
     private static final String AXES = """
             <g fill="currentColor" font-size="16"><path d="M0 0V300H1000M-6 0H0M-6 150H0M-6 300H0" fill="none" stroke="currentColor"/>
@@ -57,18 +58,26 @@ public record MullerPlot(List<Band> bands) {
                 .toList());
     }
 
-    /** The founder, and evenly chosen ones of the clades that were large at some time; ancestors first. */
+    /** Whether it shows more than the founder, from which all descend. */
+    public boolean hasLineages() {
+        return bands.size() > 1;
+    }
+
+    /** The founder, and the clades that were largest at some time; ancestors first. */
     private static List<Lineage> notable(List<List<Specimen>> samples) {
-        TreeSet<Lineage> large = new TreeSet<>(List.of(Lineage.FOUNDER));
+        TreeMap<Lineage, Double> peaks = new TreeMap<>(Map.of(Lineage.FOUNDER, 1.0));
         for (List<Specimen> sample : samples) {
             List<FamilyTree.Clade> clades = new FamilyTree(sample).clades();
-            for (FamilyTree.Clade clade : clades)
-                if (clade.total() >= LEAST_SHARE * clades.getFirst().total()) large.add(clade.lineage());
+            for (FamilyTree.Clade clade : clades) {
+                double share = (double) clade.total() / clades.getFirst().total();
+                if (share >= LEAST_SHARE) peaks.merge(clade.lineage(), share, Math::max);
+            }
         }
-        List<Lineage> all = List.copyOf(large);
-        int count = Math.min(MOST_BANDS, all.size());
-        return IntStream.range(0, count)
-                .mapToObj(i -> all.get(i * all.size() / count))
+        return peaks.entrySet().stream()
+                .sorted(Map.Entry.<Lineage, Double>comparingByValue().reversed())
+                .limit(MOST_BANDS)
+                .map(Map.Entry::getKey)
+                .sorted()
                 .toList();
     }
 

@@ -65,6 +65,22 @@ class FamilyTreeTest {
     }
 
     @Test
+    void theLargestLineagesAreDrawnAndNoneOfAThousandThatAreAlike() {
+        String[] alike =
+                IntStream.rangeClosed(1, 1000).mapToObj(String::valueOf).toArray(String[]::new);
+        String[] later = IntStream.rangeClosed(1, 80)
+                .mapToObj(i -> i > 70 ? "64." + i : "" + i)
+                .toArray(String[]::new);
+
+        assertThat(MullerPlot.of(List.of(agents(alike), agents(alike))).hasLineages())
+                .isFalse();
+        assertThat(MullerPlot.of(List.of(agents(Arrays.copyOf(alike, 70)), agents(later)))
+                        .bands())
+                .hasSize(60)
+                .anyMatch(band -> band.lineage().equals("64"));
+    }
+
+    @Test
     void aNicheNamesTheLineageThatSetsItApart() {
         List<Specimen> sample = List.of(
                 agent("1.1", "sums"),
