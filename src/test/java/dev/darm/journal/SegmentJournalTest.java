@@ -238,8 +238,16 @@ class SegmentJournalTest {
     @Test
     void aDamagedSnapshotIsPassedOverWhereNothingIsLostAndHalfOfOneIsDeleted() throws IOException {
         ActorRef<Counter.Command> counter = kit().spawn(Counter.withSnapshots("a"));
-        for (int i = 0; i < 60; i++) tell(counter, "word " + i);
+        for (int i = 0; i < 56; i++) tell(counter, "word " + i);
+        // Akka leaves a snapshot out while it still deletes after the last one; a new actor has nothing under way.
+        for (int i = 56; i < 60; i++) {
+            restartAfter(() -> {});
+            tell(kit().spawn(Counter.withSnapshots("a")), "word " + i);
+        }
         String folder = "snapshots/" + disk.list("snapshots").getFirst();
+        assertThat(disk.list(folder))
+                .extracting(name -> name.substring(0, 20))
+                .endsWith("%020d".formatted(57), "%020d".formatted(60));
         disk.replace(folder + "/half.snap.next", new byte[9]);
         restartAfter(
                 () -> disk.flipBit(folder + "/" + disk.list(folder).reversed().get(1), 200));
