@@ -26,16 +26,25 @@ final class SwarmTopCommand extends SwarmSubcommand {
             out.println(json ? status.path("top").toPrettyString() : SwarmStatusCommand.headline(status));
             return;
         }
-        out.printf("fitness  judged  children  %-12s  %-24s  lineage%n", "device", "niche");
+        String names = "%%-%ds  %%-%ds  %%s%%n".formatted(width(status, "device"), width(status, "niche"));
+        out.printf("fitness  judged  children  " + names, "device", "niche", "lineage");
         for (JsonNode agent : status.path("top"))
             out.printf(
                     Locale.ROOT,
-                    "%7.3f  %6d  %8d  %-12s  %-24s  %s%n",
+                    "%7.3f  %6d  %8d  " + names,
                     agent.path("fitness").asDouble(),
                     agent.path("judged").asLong(),
                     agent.path("children").asInt(),
                     agent.path("device").asText(),
                     agent.path("niche").asText(),
                     agent.path("lineage").asText());
+    }
+
+    /** That of the longest cell, or of the column's head. */
+    private static int width(JsonNode status, String column) {
+        int width = column.length();
+        for (JsonNode agent : status.path("top"))
+            width = Math.max(width, agent.path(column).asText().length());
+        return width;
     }
 }
