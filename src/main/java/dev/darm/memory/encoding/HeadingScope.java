@@ -47,7 +47,7 @@ public final class HeadingScope {
         // two remarks may tell two cases apart: "…; for children", "…; for adults"
         boolean oneRemark = text.contains("; ") != other.contains("; ");
         Saying said = Saying.of(text);
-        return said.isSure() && said.disagrees(Saying.of(other))
+        return said.isSure() && said.disagrees(Saying.of(other)) && !Particular.nameOneHolder(text, other)
                 || oneRemark && withoutRemark(text).disagrees(withoutRemark(other))
                 || Particular.differ(text, other);
     }

@@ -15,6 +15,11 @@ record Particular(Set<String> of, Given value) {
     private static final LatestReadings<String, Optional<Particular>> LATEST =
             new LatestReadings<>(1_024, ParticularReader::read);
 
+    private static final int MONTHS_TO_RECUR = 10;
+
+    /** Letters that a short form has fewer than its name, at least: Martin is not Martina. */
+    private static final int SHORTER_BY = 3;
+
     /** A value. None excludes what is the same more exactly. */
     sealed interface Given {}
 
@@ -35,6 +40,24 @@ record Particular(Set<String> of, Given value) {
                 .isPresent();
     }
 
+    /** Whether two sentences name one holder of an office, once in short: "K. Drewell" or "Kate Drewell" for "Katherine Drewell". */
+    static boolean nameOneHolder(String text, String other) {
+        return of(text).flatMap(one -> of(other)
+                        .filter(two -> one.of.equals(two.of)
+                                && one.value instanceof Person first
+                                && two.value instanceof Person second
+                                && (shortens(first, second) || shortens(second, first))))
+                .isPresent();
+    }
+
+    private static boolean shortens(Person brief, Person whole) {
+        String given = brief.words.getFirst();
+        String full = whole.words.getFirst();
+        return brief.words.getLast().equals(whole.words.getLast())
+                && full.length() - given.length() >= SHORTER_BY
+                && full.startsWith(given.replaceFirst("(?<=...)e$", ""));
+    }
+
     private static Optional<Particular> of(String text) {
         return ParticularReader.mayHaveOne(text) ? LATEST.of(text) : Optional.empty();
     }
@@ -43,8 +66,7 @@ record Particular(Set<String> of, Given value) {
         return switch (value) {
             case Day one ->
                 other instanceof Day two
-                        // what is due or closes in two years may do so in each
-                        && !(of.contains(ParticularReader.DUE) && differ(one.year, two.year))
+                        && !(of.contains(ParticularReader.DUE) && mayRecur(one, two))
                         && (differ(one.year, two.year) || differ(one.month, two.month) || differ(one.day, two.day));
             case Count one -> other instanceof Count two && one.number != two.number;
             case Person one -> other instanceof Person two && !mayBeOne(one, two);
@@ -55,6 +77,14 @@ record Particular(Set<String> of, Given value) {
                         && !mayBeOne(one.words, two.words)
                         && !mayBeOne(two.words, one.words);
         };
+    }
+
+    /** What is due or closes in two years may do so in each, unless it is only put off over New Year. */
+    private static boolean mayRecur(Day one, Day two) {
+        return differ(one.year, two.year)
+                && (one.month == 0
+                        || two.month == 0
+                        || Math.abs(12 * (one.year - two.year) + one.month - two.month) >= MONTHS_TO_RECUR);
     }
 
     private static boolean differ(int one, int other) {

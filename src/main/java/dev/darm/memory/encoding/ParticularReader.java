@@ -30,15 +30,18 @@ final class ParticularReader {
     private static final List<Wording> EVENTS = wordings("""
             expiry    expir(?:es|y|ation)|ends|end date|runs out|runs (?:until|through|to)|valid (?:until|through|till|to)|lapses|terminates|comes to an end|matures|last day
             due       (?:falls )?due|deadline|closing date|closes?
-            building  built|erected|completed|completion|finished|construction
-            opening   opened|inaugurated|inauguration|unveiled|unveiling|dedicated|dedication|(?:official |grand )?opening
+            finishing completed|completion|finished
+            building  built|erected|construction
+            opening   opened|inaugurated|inauguration|unveiled|unveiling|(?:official |grand )?opening
+            blessing  dedicated|dedication
             closing   (?:closed|shut) down|closed (?=for good|permanently)|permanently closed|closure
             razing    demolished|demolition|(?:pulled|torn|knocked) down
             signing   signed|signing
             wedding   married|wedding|wed
             degree    graduated(?= from)|graduation(?= from)
-            printing  published|publication|came out|first edition
-            founding  founded|founding|established|incorporated|incorporation
+            printing  published|publication|came out|(?<=first )edition
+            founding  founded|founding|established
+            charter   incorporated|incorporation
             birth     born|birth
             death     died|death|passed away
             launch    launched|launch
@@ -103,9 +106,10 @@ final class ParticularReader {
 
     private static final Pattern PAST = Pattern.compile("\\b(?:was|were|had|former|previous|until|moved)\\b");
 
-    /** Who completed the marathon may do so again. */
+    /** What somebody does to something, and may do again: who completed the marathon, signed in or gave birth. */
     private static final Pattern DEED = Pattern.compile(
-            "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?:the |\\p{Lu}|\\d)");
+            "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?! *(?:in|on|at|by|for|to|with|its)\\b| *$)"
+                    + "|\\b(?:completed|finished) by\\b|\\bsigned (?:in|on) (?:in|on|at)\\b|\\bg[ai]ve[ns]? birth\\b");
 
     /** A count is a state, and no way or gift from one to another. */
     private static final Pattern STATE =
@@ -132,8 +136,12 @@ final class ParticularReader {
 
     /** They are in one wording and not in another. */
     private static final Set<String> IDLE = StopWords.words("""
-            the a an our its s is are was were has have of in on at for as to with and it that there we got took place held date day year first officially
-            current currently now total all exactly number stands people building located based situated home hosts serves holds maintains keeps where office post by good permanently""");
+            the a an our its s is are was were has have of in on at for as to with and it that there we got took place held date day year officially
+            current currently now total all exactly number stands people located based situated hosts serves holds maintains keeps where by good permanently""");
+
+    /** So are these, which elsewhere name a part: "The Brixa office has 25 employees". */
+    private static final Pattern IDLE_PHRASE = Pattern.compile("\\b(?:(?:office|post)(?= of +(?:of\\w+|" + OFFICE
+            + "))|home(?= to)|(?<=offloors  )building|(?:[Cc]onstruction|building)(?= (?:of|was) .*offinishing))\\b");
 
     private static final Set<String> TITLES =
             StopWords.words("dr mr mrs ms prof sir van von de upon am street road lane");
@@ -258,14 +266,16 @@ final class ParticularReader {
 
     /** Empty unless {@code rest} has a name, by which it means the same in every document. */
     private static Optional<Particular> of(String rest, Particular.Given value) {
-        List<String> words =
-                WORD.matcher(rest).results().map(MatchResult::group).toList();
+        List<String> words = WORD.matcher(IDLE_PHRASE.matcher(rest).replaceAll(""))
+                .results()
+                .map(MatchResult::group)
+                .toList();
         Set<String> terms = new HashSet<>();
         boolean named = false;
         for (String word : words) {
             String small = word.toLowerCase(Locale.ROOT);
-            // the A of "Block A" is no article
-            if (!IDLE.contains(small) || word.equals("A")) terms.add(small);
+            // the A of "Block A" is no article, nor is IT a pronoun
+            if (!IDLE.contains(small) || word.equals(word.toUpperCase(Locale.ROOT))) terms.add(small);
             named |= isName(word) && !word.matches(OFFICE);
         }
         return named ? Optional.of(new Particular(terms, value)) : Optional.empty();

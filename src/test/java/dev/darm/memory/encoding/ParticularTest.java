@@ -47,25 +47,56 @@ final class ParticularTest {
     void fewButOtherNamesOfAPlaceOrPersonAreTakenForOne() throws IOException {
         assertThat(pairs())
                 .filteredOn(pair -> !pair.contradict && pair.isFound())
-                .hasSizeLessThanOrEqualTo(12)
+                .hasSizeLessThanOrEqualTo(9)
                 .allMatch(pair -> pair.kind.matches("(seat|office)-harmless") || pair.one.contains("ent for "));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            The lease expires on 30 June 2027.             | The lease ends on 31 July 2027.
-            He died in Vienna in 1791.                     | He died in Vienna in 1827.
-            Brixa hired 4 employees.                       | Brixa hired 2 employees.
-            Ingrid completed the Zermatt marathon in 2019. | Ingrid completed the Zermatt marathon in 2023.
-            There are 3 trains from Lindow to Oslo.        | There are 5 trains from Oslo to Lindow.
-            Ingrid booked 4 seats at the Rialto.           | Ingrid booked 2 seats at the Rialto.
-            Brixa staff meet at 9.                         | Brixa staff meet at 14.
-            Ingrid has 2 meetings today.                   | Ingrid has 4 meetings today.
-            Ingrid graduated in 2010.                      | Ingrid graduated in 2014.
-            The Lindow pool closes on 15 September 2025.   | The Lindow pool closes on 13 September 2026.
+            The lease expires on 30 June 2027.                | The lease ends on 31 July 2027.
+            He died in Vienna in 1791.                        | He died in Vienna in 1827.
+            Brixa hired 4 employees.                          | Brixa hired 2 employees.
+            Ingrid completed the Zermatt marathon in 2019.    | Ingrid completed the Zermatt marathon in 2023.
+            There are 3 trains from Lindow to Oslo.           | There are 5 trains from Oslo to Lindow.
+            Ingrid booked 4 seats at the Rialto.              | Ingrid booked 2 seats at the Rialto.
+            Brixa staff meet at 9.                            | Brixa staff meet at 14.
+            Ingrid has 2 meetings today.                      | Ingrid has 4 meetings today.
+            Ingrid graduated in 2010.                         | Ingrid graduated in 2014.
+            The Lindow pool closes on 15 September 2025.      | The Lindow pool closes on 13 September 2026.
+            Ingrid gave birth on 3 May 2019.                  | Ingrid gave birth on 9 June 2022.
+            Ingrid completed first aid training in 2019.      | Ingrid completed first aid training in 2023.
+            Ingrid finished her Zermatt marathon in 2019.     | Ingrid finished her Zermatt marathon in 2023.
+            The Zermatt race was completed by Ingrid in 2019. | The Zermatt race was completed by Ingrid in 2023.
+            Brixa IT has 9 employees.                         | Brixa has 400 employees.
+            Ingrid signed in on 3 March 2026.                 | Ingrid signed in on 4 March 2026.
             """)
     void whatHasNoNameOrHappensAgainIsNone(String one, String other) {
         assertThat(Particular.differ(one, other)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Varnhold was first published in 1965.     | Varnhold was published in 2005.
+            The Brixa office has 25 employees.        | Brixa has 400 employees.
+            The Lindow home has 40 residents.         | Lindow has 12,000 residents.
+            Brixa was founded in 1998.                | Brixa was incorporated in 2001.
+            The Lindow chapel was opened in 1890.     | The Lindow chapel was dedicated in 1893.
+            The Lindow bridge was built in 1985.      | The Lindow bridge was completed in 1988.
+            The treasurer of Brixa is Kate Drewell.   | The treasurer of Brixa is Katherine Drewell.
+            The treasurer of Brixa is K. Drewell.     | The treasurer of Brixa is Katherine Drewell.
+            """)
+    void aPartAnotherEventAndAShortNameAreNoOtherValue(String one, String other) {
+        assertThat(HeadingScope.mayDisagree(one, other)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            The Varn tender is due on 15 December 2026. | The deadline for the Varn tender is 15 January 2027.
+            The treasurer of Brixa is Martin Drewell.   | The treasurer of Brixa is Martina Drewell.
+            The treasurer of Brixa is Karl Drewell.     | The treasurer of Brixa is Katherine Drewell.
+            """)
+    void aDeadlineOverNewYearAndARelativeAre(String one, String other) {
+        assertThat(HeadingScope.mayDisagree(one, other)).isTrue();
     }
 
     @Property(tries = 2_000)
