@@ -26,15 +26,17 @@ record TimeOfQuestion(String question, Found.Context found) {
     private static final Pattern PRESENT = Pattern.compile(
             "(?i)(?<!\\p{L})(?:is|are|does|do|now|currently|ist|sind|jetzt|est|sont|es|son|ahora|\\p{L}+['\u2019]s)(?!\\p{L})");
 
-    /** Words by which a question in the present tense asks for another time, or for the time itself. */
-    private static final Pattern ANOTHER_TIME = Pattern.compile(
-            "(?i)(?<!\\p{L})(?:was|were|did|will|when|long|former|previous|next|future|period|years?|wann|lange|quand|cu[a\u00E1]ndo)(?!\\p{L})");
+    /** Words by which a question in the present tense asks for another time. */
+    private static final Pattern ANOTHER_TIME =
+            Pattern.compile("(?i)(?<!\\p{L})(?:was|were|did|will|former|previous|next|future)(?!\\p{L})");
 
-    /** The "when" of a question that asks for the present all the same: "When does the gym open now?" */
-    private static final Pattern WHEN_NOW = Pattern.compile(
-            "(?i)^\\W*+(?:when|wann|quand|cu[a\u00E1]ndo)"
-                    + "(?=.*(?<!\\p{L}|from |until |till |by |ab |bis )"
-                    + "(?:now|nowadays|currently|these days|at the moment|jetzt|derzeit|zurzeit|maintenant|actuellement|ahora|actualmente)(?!\\p{L}))");
+    /** Words by which it asks for the time itself. */
+    private static final Pattern TIME_ITSELF =
+            Pattern.compile("(?i)(?<!\\p{L})(?:when|long|period|years?|wann|lange|quand|cu[a\u00E1]ndo)(?!\\p{L})");
+
+    /** With these even those ask for the present: "When does the gym open now?" */
+    private static final Pattern NOW = Pattern.compile(
+            "(?i)(?<!\\p{L}|from |until |till |by |ab |bis )(?:now|nowadays|currently|these days|at the moment|jetzt|derzeit|zurzeit|maintenant|actuellement|ahora|actualmente)(?!\\p{L})");
 
     /** The best so many finds are looked at. */
     private static final int LOOKED_AT = 12;
@@ -53,12 +55,14 @@ record TimeOfQuestion(String question, Found.Context found) {
             return ValidTime.askedIn(question)
                     .map(then -> asAsked.at(then, stated))
                     .orElse(asAsked);
+        return isOfThePresent(question) ? asAsked.on(today, stated) : asAsked;
+    }
+
+    private static boolean isOfThePresent(String question) {
         return PRESENT.matcher(question).find()
-                        && !ANOTHER_TIME
-                                .matcher(WHEN_NOW.matcher(question).replaceFirst(""))
-                                .find()
-                ? asAsked.on(today, stated)
-                : asAsked;
+                && !ANOTHER_TIME.matcher(question).find()
+                && (!TIME_ITSELF.matcher(question).find()
+                        || NOW.matcher(question).find());
     }
 
     /**

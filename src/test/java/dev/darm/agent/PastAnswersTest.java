@@ -130,6 +130,14 @@ class PastAnswersTest {
     }
 
     @Test
+    void aYearThatIsAUnitDoesNotOutweighNow() throws IOException {
+        agent.learn("old.md", "From 2019 to 2021 the fee is 40 euros per year.");
+        agent.learn("new.md", "Since 2022 the fee of the club is 60 euros per year.");
+
+        assertThat(agent.ask("What is the fee per year now?").text()).contains("60 euros");
+    }
+
+    @Test
     void aSentenceThatNamesItsDaysAnswersForThoseAndNoOthers() throws IOException {
         agent.learn("club.md", """
                 Ada Brandt was the treasurer from 2019 to 2021.
