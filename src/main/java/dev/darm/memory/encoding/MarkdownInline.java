@@ -51,10 +51,11 @@ final class MarkdownInline {
                     + "]\\([^)\\n]{0,500}\\)(?![.,;]| \\p{Ll})");
 
     private static final Pattern NOTE_OF_WORDS =
-            Pattern.compile("(?<=[^\\s(][^\\s(]|[^\\s(] )\\^\\[\\S{1,60} .{0,60}?\\p{L}{2}");
+            Pattern.compile("(?:(?<=[^\\s(][^\\s(]|[^\\s(] )|(?=..\\p{Lu}\\p{Ll}))\\^\\[\\S{1,60} .{0,60}?\\p{L}{2}");
 
-    private static final Pattern BEHIND_A_SENTENCE = Pattern.compile("(?<=[.!?] ?)");
-    private static final Pattern BEFORE_A_SENTENCE = Pattern.compile("\\s*+(?:$|\\p{Lu})");
+    private static final Pattern ENDS_A_SENTENCE = Pattern.compile("(?:^|[.!?][\"'\u201D\u2019)]?)\\s*+$");
+
+    private static final Pattern NEXT_SENTENCE = Pattern.compile("\\s++[*_]{0,3}\\p{Lu}");
 
     private static final Pattern RAISED = Pattern.compile("(?i)<sup(?: [^>\n]{1,200})?>([^\n]{1,200}?)</sup>");
 
@@ -167,7 +168,7 @@ final class MarkdownInline {
 
     /**
      * A footnote of Obsidian or Pandoc in its place, {@code ^[its words]}: a sentence of its own behind a sentence, and an aside within one. Without a space
-     * in it, or behind one letter, it is an exponent or an expression.
+     * in it, or behind one letter and written small, it is an exponent or an expression.
      */
     private int inlineNote(int at) {
         int close = closing(at + 1, '[', ']');
@@ -178,19 +179,25 @@ final class MarkdownInline {
                         .useTransparentBounds(true)
                         .lookingAt()) return at;
         String note = plain(text.substring(at + 2, close));
-        boolean sentence = BEHIND_A_SENTENCE
-                        .matcher(text)
-                        .region(at, at)
-                        .useTransparentBounds(true)
-                        .lookingAt()
-                && BEFORE_A_SENTENCE
-                        .matcher(text)
-                        .region(close + 1, text.length())
-                        .lookingAt();
-        if (!Character.isWhitespace(text.charAt(at - 1))) out.append(' ');
+        // the point of "approx." ends no sentence
+        boolean sentence = endsASentence()
+                && (Assertion.closed(note)
+                        || close + 1 == text.length()
+                        || NEXT_SENTENCE
+                                .matcher(text)
+                                .region(close + 1, text.length())
+                                .lookingAt());
+        if (!out.isEmpty() && !Character.isWhitespace(out.charAt(out.length() - 1))) out.append(' ');
         if (sentence) out.append(note).append(Assertion.closed(note) ? "" : ".");
         else out.append('(').append(note.replaceFirst("\\.$", "")).append(')');
         return close + 1;
+    }
+
+    /** Whether what was read so far is nothing, or ends as a sentence does. */
+    private boolean endsASentence() {
+        return ENDS_A_SENTENCE
+                .matcher(out.substring(Math.max(0, out.length() - 8)))
+                .find();
     }
 
     private int image(int at) {
@@ -199,7 +206,21 @@ final class MarkdownInline {
         int end = text.startsWith("[[", at) ? text.indexOf("]]", at, Math.min(text.length(), at + LONGEST_SPAN)) : -1;
         return end > 0 && FILE.matcher(target(text.substring(at + 2, end))).matches()
                 ? end + 2
-                : text.startsWith("[[", at) ? noteLink(at) : link(at);
+                : text.startsWith("[[", at) ? noteLink(at) : described(at);
+    }
+
+    /** The words of a picture. Where it stands before a sentence and is no part of one, they are closed, so that they do not become its beginning. */
+    private int described(int at) {
+        int from = out.length();
+        boolean apart = endsASentence();
+        int end = link(at);
+        String words = out.substring(from).strip();
+        if (apart
+                && !words.isEmpty()
+                && Character.isLetterOrDigit(words.codePointBefore(words.length()))
+                && NEXT_SENTENCE.matcher(text).region(end, text.length()).lookingAt())
+            out.insert(out.indexOf(words, from) + words.length(), '.');
+        return end;
     }
 
     /** {@code [[Folder/Note#Part|as it is called here]]}. */

@@ -32,7 +32,7 @@ final class NoteMarks {
 
     /** A box as people type it, or a program for texts draws it. Several in a line, and one before a bare yes or no, are the choices of a form. */
     private static final Pattern BARE_BOX = Pattern.compile(
-            "(\\s*+)(?:(?:[-*+] ++)?(?:(?<open>\u2610)|[\u2611\u2612]\uFE0F?) *+|\\\\?\\[(?:(?<blank> )|[xX](?!\\\\?] ++\\p{Ll}))\\\\?] ++)"
+            "(\\s*+)(?:(?:[-*+] ++)?(?:(?<open>\u2610)|[\u2611\u2612]\uFE0F?) *+|\\\\?\\[(?:(?<blank> )|[xX](?!\\\\?] ++(?:marks|means|is|denotes|indicates|stands|shows) ))\\\\?] ++)"
                     + "(?!(?i:yes|no)\\W*+$|.*(?:[\u2610-\u2612]|\\[[ xX]\\\\?]))(?<words>\\S.*)");
 
     /** When a task of Logseq is planned or due, as in Org mode. */

@@ -64,6 +64,25 @@ class HouseNotesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {" ", "\n"})
+    void theWordsOfAPictureDoNotBeginTheSentenceBehindIt(String between) {
+        String picture = "![Wiring of the relay](r.png)";
+
+        assertThat(read("a.md", "# Pump\n\n" + picture + between + "The relay draws three watts."))
+                .contains("The relay draws three watts.");
+        assertThat(read("a.md", "# Pump\n\nThe pump is grey. " + picture + between + "**The fuse** has two amps."))
+                .contains("The pump is grey.", "The fuse has two amps.");
+    }
+
+    @Test
+    void aPictureWithinASentenceIsReadAsItsWords() {
+        assertThat(read("a.md", "# Pump\n\nPress ![the button](p.png) Start to run the pump."))
+                .containsExactly("Press the button Start to run the pump.");
+        assertThat(read("a.md", "# Pump\n\n![Settings](s.png) opens the menu of the pump."))
+                .containsExactly("Settings opens the menu of the pump.");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"image", "Alt text", "Screenshot 2026-03-01 at 9.15.02 AM", "enter image description here"})
     void theWordsThatAnEditorGivesAPictureAreNone(String words) {
         String picture = "![" + words + "](a.jpg)";

@@ -283,6 +283,22 @@ class NotesTest {
     }
 
     @Test
+    void aFootnoteBehindASentenceIsNoPartOfTheNext() {
+        for (String next : List.of("40 people live below it.", "**People** live below it.", "\"Most\" live below it."))
+            assertThat(claims("a.md", "The dam is **safe.**^[The report says otherwise.] " + next))
+                    .contains("The dam is safe.")
+                    .noneMatch(claim -> claim.contains("("));
+        assertThat(claims("a.md", "The child takes vitamin D^[Not more than ten drops.] each day."))
+                .containsExactly("The child takes vitamin D (Not more than ten drops) each day.");
+    }
+
+    @Test
+    void aTickedBoxMayGoOnInLowerCase() {
+        assertThat(claims("a.md", "[x] buy milk\n[ ] call the plumber\n[x] pay the rent\n"))
+                .containsExactly("Done: buy milk", "To do: call the plumber", "Done: pay the rent");
+    }
+
+    @Test
     void aTaskOfLogseqHasItsDay() {
         assertThat(claims("a.md", "- TODO The skeg is patched\n  SCHEDULED: <2027-01-09 Sat>\n"))
                 .containsExactly("To do: The skeg is patched (scheduled 2027-01-09 Sat)");
