@@ -38,6 +38,9 @@ public final class Extraction {
     /** The reason where it is asked whether something was done, and memory says that it is to be done. */
     static final String ONLY_A_TASK = "Memory has this as a task, which does not tell that it was done.";
 
+    /** The reason where somebody only says hello. */
+    static final String ONLY_A_GREETING = "That is a greeting. Ask a question on what memory was fed.";
+
     /** Added to the reason where the reranker did not answer. */
     static final String UNREAD =
             "It was judged by words alone, for the sentence encoder did not answer (`./darm encoder`).";
@@ -182,6 +185,7 @@ public final class Extraction {
         List<Candidate> candidates = found.candidates();
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
+        if (question.isGreeting()) return new Unsupported(List.of(), ONLY_A_GREETING, List.of(), 0);
         if (question.words().isEmpty())
             return new Unsupported(List.of(), "The question names nothing to look for.", List.of(), 0);
         if (candidates.isEmpty())

@@ -124,6 +124,16 @@ class AnswersFromNotesTest {
         assertThat(ask("hi whats HID", notes).text()).contains("class of devices");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hi", "Hello there!", "Good morning.", "hola"})
+    void aGreetingAloneIsNotSearchedFor(String greeting) throws IOException {
+        Map<String, String> notes = Map.of(
+                "shed.md", "The hinge needs oil.\n\nThe hello sign hangs above the door.\n\nMorning is a good time.\n");
+
+        assertThat(ask(greeting, notes).reason()).isEqualTo(Extraction.ONLY_A_GREETING);
+        assertThat(ask("Where does the hello sign hang?", notes).text()).contains("above the door");
+    }
+
     @Test
     void theSameLineInTwoNotesWithHyphensInTheirNamesIsTwoFacts() throws IOException {
         Map<String, String> notes = Map.of("kettle-server.md", "Login: keeper\n", "wick-server.md", "Login: keeper\n");

@@ -129,6 +129,11 @@ public record Question(
                 .replaceAll(found -> found.group(1) + (found.group(2).equalsIgnoreCase("s") ? " is" : " are"));
     }
 
+    /** Whether the text greets and asks nothing. */
+    public boolean isGreeting() {
+        return GREETING.matcher(text + ".").matches();
+    }
+
     /** The same question where the terms of {@code meant} stand for slips of the pen: each is replaced by its value. */
     public Question meaning(Map<String, String> meant) {
         if (meant.isEmpty()) return this;
