@@ -80,6 +80,7 @@
     <lib-recur.version>0.17.1</lib-recur.version>
     <archunit.version>1.4.1</archunit.version>
     <jmh.version>1.37</jmh.version>
+    <commons-pool.version>2.13.1</commons-pool.version>
     <h2.version>2.4.240</h2.version>
     <mason.version>14.0</mason.version>
 
@@ -221,6 +222,7 @@
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.dmfs</groupId><artifactId>lib-recur</artifactId><version>${lib-recur.version}</version><scope>test</scope></dependency>
     <!-- applications in the simulator have it -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>${commons-pool.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><scope>test</scope></dependency>
     <!-- what the simulator's speed is measured against; its schedule needs none of what its jar asks for -->
     <dependency>

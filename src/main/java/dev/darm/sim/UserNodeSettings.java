@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a node that is no node of DARM: those of the user's program as in production, with what a simulated node
@@ -45,6 +46,9 @@ final class UserNodeSettings {
 
     /** The methods of discovery that ask a server. */
     private static final Pattern OF_A_SERVICE = Pattern.compile("dns|kubernetes|aws|azure|consul|marathon|eureka");
+
+    private static final String ARTERY = "akka.remote.artery.enabled";
+    private static final String INSTRUMENTS = "akka.remote.artery.advanced.instruments";
 
     private static final String EXIT = "akka.coordinated-shutdown.exit-jvm";
     private static final Pattern EXECUTOR =
@@ -113,6 +117,8 @@ final class UserNodeSettings {
      */
     Config of(String system, Config given, int before) {
         Config users = stated.withFallback(given).resolve();
+        for (String setting : unheeded(users))
+            LoggerFactory.getLogger(UserNodeSettings.class).warn("{}: {}", node, setting);
         boolean shared = hasServer(users);
         Config overlay = ConfigFactory.parseResources("dev/darm/sim/overlay.conf");
         Map<String, Object> place = new TreeMap<>();
@@ -152,6 +158,23 @@ final class UserNodeSettings {
                 .withFallback(dispatchers(users, overlay.resolve()))
                 .withFallback(users)
                 .resolve();
+    }
+
+    /** The settings that do nothing in a run though a program may count on them, each in words. */
+    static List<String> unheeded(Config users) {
+        List<String> found = new ArrayList<>();
+        if (isRemote(users) && users.hasPath(ARTERY) && !users.getBoolean(ARTERY))
+            found.add(ARTERY + " is off, but only Artery is simulated: a node is at the port of " + PORT_PATH
+                    + ", and no address with .tcp:// reaches it");
+        if (users.hasPath(INSTRUMENTS) && !users.getStringList(INSTRUMENTS).isEmpty())
+            found.add("the classes of " + INSTRUMENTS + " are not called in a run");
+        for (String path : sections(users, "executor")) {
+            String name = users.getString(path + ".executor");
+            if (!EXECUTOR.matcher(name).matches() && isExecutor(name) && !name.startsWith("dev.darm.sim.engine."))
+                found.add("the executor " + name + " of " + path + " gives way to the simulator's;"
+                        + " a dispatcher whose type is a class of yours is kept");
+        }
+        return found;
     }
 
     /** The {@code before} with which {@link #of} made {@code settings}. */

@@ -17,9 +17,14 @@ import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.Pipe;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,6 +60,13 @@ class LeaksTest {
         LEAKS.put("DatagramSocket", () -> new DatagramSocket());
         LEAKS.put("HTTP client", () -> HttpClient.newHttpClient());
         LEAKS.put("URL", () -> URI.create("http://127.0.0.1:1/").toURL().openConnection());
+        LEAKS.put("Pipe", () -> Pipe.open().sink());
+        LEAKS.put("AsynchronousFileChannel", () -> AsynchronousFileChannel.open(Path.of("pom.xml")));
+        LEAKS.put("WatchService", () -> {
+            try (WatchService watch = FileSystems.getDefault().newWatchService()) {
+                return String.valueOf(watch.poll());
+            }
+        });
         LEAKS.put("process", () -> new ProcessBuilder("true").start());
     }
 

@@ -526,7 +526,7 @@ class ProgramsTest {
                         }
                     })
                     .isInstanceOf(SimulationFailed.class)
-                    .hasMessageContaining("waits for what no event of the run brings")
+                    .hasMessageContaining("waits for what no event of the run brings, in java.")
                     .hasMessageContaining("Exchanger")
                     .hasMessageContaining("seed " + seed);
         }

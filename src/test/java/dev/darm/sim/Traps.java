@@ -303,6 +303,7 @@ final class Traps {
         });
         ThreadTraps.addTo(ALL);
         LesserTraps.addTo(ALL);
+        InnerTraps.addTo(ALL);
     }
 
     private Traps() {}

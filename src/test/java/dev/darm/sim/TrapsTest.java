@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,6 +86,24 @@ class TrapsTest {
         assertThat(here.get("availableProcessors")).isEqualTo("4");
     }
 
+    @Test
+    void whatTheJdkDoesForItsCallerIsDoneInTheRun() throws GeneralSecurityException {
+        assertThat(here.get("clocks within the JDK")).startsWith("2026-01-01 --01-01 00:");
+        assertThat(here.get("GregorianCalendar")).matches("2026-01-01T\\S+ 2026-01-01T\\S+");
+        assertThat(here.get("dates in zip files and properties")).startsWith("2026-01-01T");
+        assertThat(here.get("order of methods")).startsWith("[addChance, addClocks, addMachine, addTo, addWaits");
+        // a lock is tried once a millisecond
+        assertThat(here.get("StampedLock")).matches("0 true in 100[01]");
+        assertThat(here.get("Inet4Address")).startsWith("n1 n2/");
+        assertThat(here)
+                .containsEntry("sleep of a subclass", "woke in 300")
+                .containsEntry("class that extends CompletableFuture", "late in 1000")
+                .containsEntry("park for a nanosecond", "room in 100")
+                .containsEntry("mapConcurrent", "[300, 100, 200] in 300")
+                .containsEntry("StreamSupport", "true")
+                .containsEntry("SHA1PRNG with a seed", InnerTraps.derived());
+    }
+
     /** In a JVM of its own: once a scenario of DARM has run, the lines of steps go to their runs. */
     @Test
     void aLoggerOfNoActorKnowsWhereInTheRunItLogs() {
@@ -94,9 +113,14 @@ class TrapsTest {
     @Test
     void anotherSeedGivesOtherChances() {
         Map<String, String> other = Traps.run(6);
-        for (String trap :
-                List.of("ThreadLocalRandom", "new Random", "static new Random", "UUID.randomUUID", "SecureRandom"))
-            assertThat(other.get(trap)).as(trap).isNotEqualTo(here.get(trap));
+        for (String trap : List.of(
+                "ThreadLocalRandom",
+                "new Random",
+                "static new Random",
+                "UUID.randomUUID",
+                "SecureRandom",
+                "other ways to a SecureRandom",
+                "Cipher")) assertThat(other.get(trap)).as(trap).isNotEqualTo(here.get(trap));
     }
 
     /** A JVM like this one, that runs the traps. */

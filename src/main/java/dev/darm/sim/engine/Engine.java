@@ -482,8 +482,13 @@ public final class Engine implements Surroundings {
 
     @Override
     public long wallNanos() {
+        if (currentMachine() != null) looked();
+        return glance();
+    }
+
+    @Override
+    public long glance() {
         Machine machine = currentMachine();
-        if (machine != null) looked();
         return (machine == null ? Machine.Clock.TRUE : machine.clock()).wall(localNow());
     }
 

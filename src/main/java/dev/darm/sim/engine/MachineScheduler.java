@@ -2,12 +2,14 @@ package dev.darm.sim.engine;
 
 import akka.actor.AbstractScheduler;
 import akka.actor.Cancellable;
+import akka.actor.LightArrayRevolverScheduler;
 import akka.event.LoggingAdapter;
 import com.typesafe.config.Config;
 import dev.darm.sim.trace.EventKind;
 import dev.darm.sim.weave.ClassNames;
 import java.io.Closeable;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -48,7 +50,16 @@ public final class MachineScheduler extends AbstractScheduler implements Closeab
 
     @Override
     public Cancellable schedule(FiniteDuration first, FiniteDuration every, Runnable work, ExecutionContext executor) {
+        if (every.length() <= 0 && refusesNoPeriod())
+            throw new IllegalArgumentException(
+                    "a period of " + every + " would be an infinite loop; expected more than 0");
         return plan(new Timer(work, executor, Math.max(tick, nanos(every))), first);
+    }
+
+    /** The real scheduler of newer versions of Apache Pekko does; others take their tick for it. */
+    private static boolean refusesNoPeriod() {
+        return Stream.of(LightArrayRevolverScheduler.class.getDeclaredMethods())
+                .anyMatch(method -> method.getName().endsWith("checkPeriod"));
     }
 
     private void requireOpen() {

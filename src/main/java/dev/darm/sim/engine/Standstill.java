@@ -49,10 +49,10 @@ final class Standstill {
             case BLOCKED -> ofBlocked(thread);
             case RUNNABLE -> ofClass(thread);
             default ->
-                "waits for what no event of the run brings; a future, a latch, a queue or a condition of"
-                        + " java.util.concurrent waits in virtual time, but no CyclicBarrier, Exchanger,"
-                        + " Phaser, StampedLock or pipe, nor a method that calls such a wait by super; write it with one that does. It waits at "
-                        + place(thread.getStackTrace());
+                "waits for what no event of the run brings, in " + call(thread.getStackTrace()) + " at "
+                        + place(thread.getStackTrace())
+                        + "; that call is not simulated. Write it with one that is: get of a future, await of a latch"
+                        + " or a condition, take or put of a queue, acquire of a semaphore, none of them by super";
         };
     }
 
@@ -89,6 +89,15 @@ final class Standstill {
 
     private static StackTraceElement[] below(StackTraceElement[] stack, int depth) {
         return Arrays.copyOfRange(stack, Math.max(0, depth), stack.length);
+    }
+
+    /** The method of the JDK that the program has called. */
+    private static String call(StackTraceElement[] stack) {
+        return Stream.of(stack)
+                .takeWhile(frame -> frame.getModuleName() != null)
+                .reduce((inner, outer) -> outer)
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .orElse("an unknown call");
     }
 
     private static String place(StackTraceElement[] stack) {

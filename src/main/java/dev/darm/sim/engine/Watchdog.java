@@ -136,7 +136,7 @@ final class Watchdog {
                 bark(
                         at,
                         "takes more than " + TimeUnit.NANOSECONDS.toMillis(limit)
-                                + " ms of processor time, or stands still");
+                                + " ms of processor time, or stands still; a loop that waits for another thread must call Thread.onSpinWait()");
                 return;
             }
         }

@@ -43,7 +43,7 @@ final class CallTable {
         for (int i = 1; i < pool.count(); i++) {
             int tag = pool.tag(i);
             if (tag != ConstantPool.METHOD && tag != ConstantPool.INTERFACE_METHOD) continue;
-            String owner = pool.soughtClass(pool.first(i));
+            String owner = owner(pool, i);
             Set<String> signatures = owner.isEmpty() ? null : methods.get(owner);
             if (signatures == null) continue;
             int nameAndType = pool.second(i);
@@ -64,6 +64,16 @@ final class CallTable {
             copy[pool.at[i] + 2] = (byte) (int) index;
         }
         return copy == null ? bytes : new ConstantPool(copy).with(added.toByteArray(), next - pool.count());
+    }
+
+    /** The class that has the method which entry {@code i} names, as far as one may stand in for it; else empty. */
+    private static String owner(ConstantPool pool, int i) {
+        int method = pool.second(i);
+        boolean inherited = pool.isOneOf(pool.first(method), Heirs.OF_THREADS)
+                && Heirs.hasFromThread(
+                        pool.text(pool.first(pool.first(i))),
+                        pool.text(pool.first(method)) + pool.text(pool.second(method)));
+        return inherited ? Heirs.THREAD : pool.soughtClass(pool.first(i));
     }
 
     /** Appends a name at index {@code next} and a class of that name behind it; returns the index of the class. */

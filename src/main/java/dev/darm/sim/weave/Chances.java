@@ -4,6 +4,7 @@ import java.security.NoSuchAlgorithmException;
 import java.security.NoSuchProviderException;
 import java.security.Provider;
 import java.security.SecureRandom;
+import java.security.SecureRandomParameters;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class Chances {
     }
 
     public static SecureRandom secure() {
-        return new Seam.Entropy();
+        return new Entropy();
     }
 
     @SuppressWarnings("JavaUtilDate") // the program asks for one
@@ -54,10 +55,44 @@ public final class Chances {
         }
 
         public static RandomGenerator of(String name) {
-            Surroundings here = WorldThread.here();
-            return here == null
-                    ? RandomGenerator.of(name)
-                    : RandomGeneratorFactory.of(name).create(Kept.seed(here));
+            return seeded(RandomGenerator.of(name), name);
+        }
+    }
+
+    /** In a world another of the algorithm {@code name} in the place of {@code real}. */
+    private static <T extends RandomGenerator> T seeded(T real, String name) {
+        return WorldThread.here() == null ? real : Instances.create(RandomGeneratorFactory.<T>of(name));
+    }
+
+    public static final class Streamable {
+        private Streamable() {}
+
+        public static RandomGenerator.StreamableGenerator of(String name) {
+            return seeded(RandomGenerator.StreamableGenerator.of(name), name);
+        }
+    }
+
+    public static final class Splittable {
+        private Splittable() {}
+
+        public static RandomGenerator.SplittableGenerator of(String name) {
+            return seeded(RandomGenerator.SplittableGenerator.of(name), name);
+        }
+    }
+
+    public static final class Jumpable {
+        private Jumpable() {}
+
+        public static RandomGenerator.JumpableGenerator of(String name) {
+            return seeded(RandomGenerator.JumpableGenerator.of(name), name);
+        }
+    }
+
+    public static final class Leapable {
+        private Leapable() {}
+
+        public static RandomGenerator.LeapableGenerator of(String name) {
+            return seeded(RandomGenerator.LeapableGenerator.of(name), name);
         }
     }
 
@@ -65,20 +100,39 @@ public final class Chances {
         private Secure() {}
 
         public static SecureRandom getInstance(String algorithm) throws NoSuchAlgorithmException {
-            return WorldThread.here() == null ? SecureRandom.getInstance(algorithm) : new Seam.Entropy();
+            return Entropy.instead(SecureRandom.getInstance(algorithm));
         }
 
         public static SecureRandom getInstance(String algorithm, String provider)
                 throws NoSuchAlgorithmException, NoSuchProviderException {
-            return WorldThread.here() == null ? SecureRandom.getInstance(algorithm, provider) : new Seam.Entropy();
+            return Entropy.instead(SecureRandom.getInstance(algorithm, provider));
         }
 
         public static SecureRandom getInstance(String algorithm, Provider provider) throws NoSuchAlgorithmException {
-            return WorldThread.here() == null ? SecureRandom.getInstance(algorithm, provider) : new Seam.Entropy();
+            return Entropy.instead(SecureRandom.getInstance(algorithm, provider));
+        }
+
+        public static SecureRandom getInstance(String algorithm, SecureRandomParameters parameters)
+                throws NoSuchAlgorithmException {
+            return Entropy.instead(SecureRandom.getInstance(algorithm, parameters));
+        }
+
+        public static SecureRandom getInstance(String algorithm, SecureRandomParameters parameters, String provider)
+                throws NoSuchAlgorithmException, NoSuchProviderException {
+            return Entropy.instead(SecureRandom.getInstance(algorithm, parameters, provider));
+        }
+
+        public static SecureRandom getInstance(String algorithm, SecureRandomParameters parameters, Provider provider)
+                throws NoSuchAlgorithmException {
+            return Entropy.instead(SecureRandom.getInstance(algorithm, parameters, provider));
         }
 
         public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {
-            return WorldThread.here() == null ? SecureRandom.getInstanceStrong() : new Seam.Entropy();
+            return Entropy.instead(SecureRandom.getInstanceStrong());
+        }
+
+        public static byte[] getSeed(int bytes) {
+            return new Entropy().generateSeed(bytes);
         }
     }
 }

@@ -71,14 +71,15 @@ final class ConstantPool {
         return new String(bytes, at[utf8] + 3, u2(at[utf8] + 1), StandardCharsets.UTF_8);
     }
 
-    /** The name of a class entry when it lies in {@code java} of the JDK or in {@code dev}; empty otherwise, which is cheap. */
+    /** The name of a class entry when it lies in {@code java} or {@code com.sun} of the JDK or in {@code dev}; empty otherwise, which is cheap. */
     String soughtClass(int classIndex) {
         int utf8 = at[first(classIndex)];
         if (u2(utf8 + 1) < 6) return "";
         // java/ and javax/
         boolean java = bytes[utf8 + 3] == 'j' && (bytes[utf8 + 7] == '/' || bytes[utf8 + 8] == '/');
         boolean dev = bytes[utf8 + 3] == 'd' && bytes[utf8 + 6] == '/';
-        return java || dev ? text(first(classIndex)) : "";
+        boolean sun = bytes[utf8 + 3] == 'c' && bytes[utf8 + 7] == 's' && bytes[utf8 + 8] == 'u';
+        return java || dev || sun ? text(first(classIndex)) : "";
     }
 
     /** Whether the class names one of {@code classes}, or has one of {@code names} for anything, in its pool. */

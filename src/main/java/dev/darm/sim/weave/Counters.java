@@ -58,6 +58,8 @@ public final class Counters {
     /** Sets all back to their first values, those of {@link Statics} too, and the generators without a seed of their own to {@code seed}. */
     public static synchronized void reset(long seed) {
         Counters.seed = seed;
+        KnownLibraries.reset();
+        ManagedBeans.reset();
         Statics.reset();
         Kept.reset();
         ThreadValues.reset();

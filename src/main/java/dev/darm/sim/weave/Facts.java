@@ -2,22 +2,29 @@ package dev.darm.sim.weave;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitor;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
+import java.security.InvalidAlgorithmParameterException;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.security.NoSuchProviderException;
 import java.security.Provider;
+import java.security.spec.NamedParameterSpec;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import javax.crypto.KeyGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +54,9 @@ public final class Facts {
             Map.entry("XDH", 255),
             Map.entry("ED448", 448),
             Map.entry("X448", 448));
+
+    /** The same for the algorithms of FIPS 203 and 204, whose sizes have names. */
+    private static final Map<String, String> USUAL_LATTICES = Map.of("ML-KEM", "ML-KEM-768", "ML-DSA", "ML-DSA-65");
 
     private Facts() {}
 
@@ -125,12 +135,40 @@ public final class Facts {
 
         public static <A extends BasicFileAttributes> A readAttributes(Path file, Class<A> type, LinkOption... options)
                 throws IOException {
-            A real = Files.readAttributes(file, type, options);
+            return FileDates.undated(Files.readAttributes(file, type, options), type);
+        }
+
+        public static Map<String, Object> readAttributes(Path file, String names, LinkOption... options)
+                throws IOException {
+            Map<String, Object> real = Files.readAttributes(file, names, options);
             if (WorldThread.here() == null) return real;
-            InvocationHandler undated = (proxy, method, arguments) -> method.getReturnType() == FileTime.class
-                    ? FileTime.fromMillis(WRITTEN_MILLIS)
-                    : method.invoke(real, arguments);
-            return type.cast(Proxy.newProxyInstance(Facts.class.getClassLoader(), new Class<?>[] {type}, undated));
+            Map<String, Object> undated = new HashMap<>(real);
+            undated.replaceAll((name, value) -> FileDates.undated(value));
+            return undated;
+        }
+
+        public static @Nullable Object getAttribute(Path file, String name, LinkOption... options) throws IOException {
+            return FileDates.undated(Files.getAttribute(file, name, options));
+        }
+
+        public static Path walkFileTree(Path start, FileVisitor<? super Path> visitor) throws IOException {
+            return Files.walkFileTree(start, new FileDates.Visitor(visitor));
+        }
+
+        public static Path walkFileTree(
+                Path start, Set<FileVisitOption> options, int depth, FileVisitor<? super Path> visitor)
+                throws IOException {
+            return Files.walkFileTree(start, options, depth, new FileDates.Visitor(visitor));
+        }
+
+        public static Stream<Path> find(
+                Path start, int depth, BiPredicate<Path, BasicFileAttributes> wanted, FileVisitOption... options)
+                throws IOException {
+            return Files.find(
+                    start,
+                    depth,
+                    (file, real) -> wanted.test(file, FileDates.undated(real, BasicFileAttributes.class)),
+                    options);
         }
     }
 
@@ -180,8 +218,16 @@ public final class Facts {
         }
 
         private static KeyPairGenerator seeded(KeyPairGenerator generator) {
-            Integer bits = KEY_BITS.get(generator.getAlgorithm().toUpperCase(java.util.Locale.ROOT));
-            if (WorldThread.here() != null && bits != null) generator.initialize(bits, new Seam.Entropy());
+            if (WorldThread.here() == null) return generator;
+            String algorithm = generator.getAlgorithm().toUpperCase(Locale.ROOT);
+            if (KEY_BITS.get(algorithm) instanceof Integer bits) generator.initialize(bits, new Entropy());
+            else if (algorithm.startsWith("ML-"))
+                try {
+                    generator.initialize(
+                            new NamedParameterSpec(USUAL_LATTICES.getOrDefault(algorithm, algorithm)), new Entropy());
+                } catch (InvalidAlgorithmParameterException e) {
+                    Leaks.refuse("a generator of " + algorithm + " that takes no seed");
+                }
             return generator;
         }
     }
@@ -203,7 +249,7 @@ public final class Facts {
         }
 
         private static KeyGenerator seeded(KeyGenerator generator) {
-            if (WorldThread.here() != null) generator.init(new Seam.Entropy());
+            if (WorldThread.here() != null) generator.init(new Entropy());
             return generator;
         }
     }

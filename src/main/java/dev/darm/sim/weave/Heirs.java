@@ -40,13 +40,18 @@ final class Heirs {
             "lock",
             "lockInterruptibly",
             "tryLock",
-            "newCondition");
+            "newCondition",
+            "orTimeout",
+            "completeOnTimeout");
 
     /** Libraries that wait by the JDK's own names, and whose many {@code get()} are not worth the reading of their files at each start. */
     private static final List<String> PLAIN =
             List.of("java/", "javax/", "scala/", "akka/", "org/apache/pekko/", "dev/darm/sim/weave/");
 
     private static final Set<String> METHODS = Instances.methods(NAMES);
+
+    /** The static methods that a thread's own class calls without naming {@code Thread}. */
+    static final List<String> OF_THREADS = List.of("sleep", "yield", "onSpinWait", "interrupted", "currentThread");
 
     static final String THREAD = "java/lang/Thread";
     private static final String FUTURE = "java/util/concurrent/Future";
@@ -95,7 +100,15 @@ final class Heirs {
         return loader == null || loader == Heirs.class.getClassLoader();
     }
 
+    /** Whether {@code owner} has {@code method}, one of {@link #OF_THREADS} with its descriptor, from {@code Thread}. */
+    static boolean hasFromThread(String owner, String method) {
+        return !Origin.begins(owner, PLAIN)
+                && source(owner, method).filter(THREAD::equals).isPresent();
+    }
+
     private static Optional<String> source(String owner, String method) {
+        if (owner.equals(THREAD) && OF_THREADS.contains(method.substring(0, method.indexOf('('))))
+            return Optional.of(THREAD);
         if (owner.startsWith("java/")) return Optional.ofNullable(Instances.receiver(owner, method));
         Optional<String> known = KNOWN.get(owner + "." + method);
         if (known == null) KNOWN.put(owner + "." + method, known = read(owner, method));

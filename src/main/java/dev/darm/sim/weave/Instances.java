@@ -1,6 +1,5 @@
 package dev.darm.sim.weave;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
@@ -8,11 +7,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLConnection;
-import java.security.InvalidAlgorithmParameterException;
-import java.security.KeyPairGenerator;
-import java.security.spec.AlgorithmParameterSpec;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +19,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -30,7 +30,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.BaseStream;
@@ -38,7 +40,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import javax.crypto.KeyGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +76,7 @@ public final class Instances extends QueueWaits {
             Map.entry("java/util/concurrent/locks/ReentrantLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock", LOCK),
+            Map.entry("com/sun/management/UnixOperatingSystemMXBean", "com/sun/management/OperatingSystemMXBean"),
             Map.entry("java/util/stream/Stream", "java/util/stream/BaseStream")));
 
     /** Looked for by the names of their methods, since so many classes mention them. */
@@ -88,8 +90,16 @@ public final class Instances extends QueueWaits {
             "java/util/concurrent/ForkJoinTask");
 
     /** The methods that are looked for by their names. */
-    static final List<String> NAMES =
-            List.of("parallelStream", "parallel", "fork", "wait", "notify", "notifyAll", "lastModified");
+    static final List<String> NAMES = List.of(
+            "parallelStream",
+            "parallel",
+            "fork",
+            "wait",
+            "notify",
+            "notifyAll",
+            "lastModified",
+            "getMethods",
+            "getDeclaredMethods");
 
     private static final Map<String, String> TYPES = new TreeMap<>();
 
@@ -114,6 +124,7 @@ public final class Instances extends QueueWaits {
         owners.removeIf(owner -> owner.startsWith(STREAMS)
                 || owner.equals("java/util/Collection")
                 || owner.equals("java/io/File")
+                || owner.equals("java/lang/Class")
                 || owner.equals("java/lang/Object"));
         return owners;
     }
@@ -222,9 +233,11 @@ public final class Instances extends QueueWaits {
         return Seam.cores();
     }
 
+    @SuppressWarnings("unchecked") // that factory makes nothing else
     public static <T extends RandomGenerator> T create(RandomGeneratorFactory<T> factory) {
         Surroundings here = WorldThread.here();
-        return here == null ? factory.create() : factory.create(Kept.seed(here));
+        if (here == null) return factory.create();
+        return factory.name().equals("SecureRandom") ? (T) new Entropy() : factory.create(Kept.seed(here));
     }
 
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
@@ -345,6 +358,11 @@ public final class Instances extends QueueWaits {
         return future;
     }
 
+    public static Executor defaultExecutor(CompletableFuture<?> future) {
+        Executor own = future.defaultExecutor();
+        return own == ForkJoinPool.commonPool() ? Seam.executor(own) : own;
+    }
+
     // ---- locks and monitors
 
     public static void lock(Lock lock) {
@@ -371,13 +389,43 @@ public final class Instances extends QueueWaits {
     public static boolean tryLock(Lock lock, long time, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
         if (here == null) return lock.tryLock(time, unit);
+        return taken(here, () -> lock.tryLock() ? 1 : 0, unit.toNanos(time)) != 0;
+    }
+
+    public static long readLock(StampedLock lock) {
+        Surroundings here = WorldThread.here();
+        if (here == null) return lock.readLock();
+        long stamp;
+        while ((stamp = lock.tryReadLock()) == 0) here.await(() -> false, TRY_LOCK);
+        return stamp;
+    }
+
+    public static long tryReadLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        return here == null ? lock.tryReadLock(time, unit) : taken(here, lock::tryReadLock, unit.toNanos(time));
+    }
+
+    public static long writeLock(StampedLock lock) {
+        Surroundings here = WorldThread.here();
+        if (here == null) return lock.writeLock();
+        long stamp;
+        while ((stamp = lock.tryWriteLock()) == 0) here.await(() -> false, TRY_LOCK);
+        return stamp;
+    }
+
+    public static long tryWriteLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
+        Surroundings here = WorldThread.here();
+        return here == null ? lock.tryWriteLock(time, unit) : taken(here, lock::tryWriteLock, unit.toNanos(time));
+    }
+
+    /** Tries for {@code nanos} until {@code attempt} gives a stamp; 0 where it never does. */
+    private static long taken(Surroundings here, LongSupplier attempt, long nanos) throws InterruptedException {
         ThreadSignals.check(here);
-        long end = here.nanoTime() + unit.toNanos(time);
-        while (!lock.tryLock()) {
-            if (here.nanoTime() - end >= 0) return false;
+        long end = here.nanoTime() + nanos;
+        long stamp;
+        while ((stamp = attempt.getAsLong()) == 0 && here.nanoTime() - end < 0)
             ThreadSignals.await(here, () -> false, TRY_LOCK);
-        }
-        return true;
+        return stamp;
     }
 
     public static Condition newCondition(Lock lock) {
@@ -422,6 +470,22 @@ public final class Instances extends QueueWaits {
         else Monitors.tell(monitor, true);
     }
 
+    // ---- reflection, whose order of methods is that of their names in the JVM's memory; also outside of a world, for
+    // libraries keep what they find
+
+    public static Method[] getDeclaredMethods(Class<?> type) {
+        return sorted(type.getDeclaredMethods());
+    }
+
+    public static Method[] getMethods(Class<?> type) {
+        return sorted(type.getMethods());
+    }
+
+    private static Method[] sorted(Method[] methods) {
+        Arrays.sort(methods, Comparator.comparing(Method::getName).thenComparing(Method::toString));
+        return methods;
+    }
+
     // ---- the process
 
     public static void addShutdownHook(Runtime runtime, Thread hook) {
@@ -433,27 +497,6 @@ public final class Instances extends QueueWaits {
     public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
         Surroundings here = WorldThread.here();
         return here == null ? runtime.removeShutdownHook(hook) : here.hooks().remove(hook);
-    }
-
-    public static long lastModified(File file) {
-        long real = file.lastModified();
-        return WorldThread.here() == null || real == 0 ? real : Facts.WRITTEN_MILLIS;
-    }
-
-    public static void initialize(KeyPairGenerator generator, int bits) {
-        if (WorldThread.here() == null) generator.initialize(bits);
-        else generator.initialize(bits, new Seam.Entropy());
-    }
-
-    public static void initialize(KeyPairGenerator generator, AlgorithmParameterSpec parameters)
-            throws InvalidAlgorithmParameterException {
-        if (WorldThread.here() == null) generator.initialize(parameters);
-        else generator.initialize(parameters, new Seam.Entropy());
-    }
-
-    public static void init(KeyGenerator generator, int bits) {
-        if (WorldThread.here() == null) generator.init(bits);
-        else generator.init(bits, new Seam.Entropy());
     }
 
     public static void exit(Runtime runtime, int status) {

@@ -7,7 +7,7 @@ import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
 
 /** The calls among {@link Instances} by which a health check or a meter asks about its process and its machine. A load below 0 says that it is not known. */
-public abstract sealed class MachineReadings permits QueueWaits {
+public abstract sealed class MachineReadings extends FileDates permits QueueWaits {
 
     MachineReadings() {}
 

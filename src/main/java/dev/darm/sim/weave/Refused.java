@@ -12,6 +12,8 @@ final class Refused {
 
     private static final String CONSTRUCTOR = "<init>";
 
+    private static final String WATCH = "a watch on real files (a timer that reads them does without one)";
+
     /** The refused calls in words, by class and method. */
     private static final Map<String, Map<String, String>> CALLS = new TreeMap<>(Map.ofEntries(
             Map.entry("java/net/Socket", Map.of(CONSTRUCTOR, "a socket", "connect", "a socket")),
@@ -35,6 +37,11 @@ final class Refused {
                             "a server socket",
                             "openDatagramChannel",
                             "a datagram socket")),
+            Map.entry("java/nio/channels/Pipe", Map.of("open", "a pipe of the system (a BlockingQueue is simulated)")),
+            Map.entry(
+                    "java/nio/channels/AsynchronousFileChannel",
+                    Map.of("open", "a file that real threads work on (FileChannel does without them)")),
+            Map.entry("java/nio/file/WatchService", Map.of("take", WATCH, "poll", WATCH)),
             Map.entry("java/lang/ProcessBuilder", Map.of("start", "a process")),
             Map.entry("java/lang/Runtime", Map.of("exec", "a process"))));
 

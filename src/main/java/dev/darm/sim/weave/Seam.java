@@ -1,8 +1,6 @@
 package dev.darm.sim.weave;
 
 import dev.darm.world.Effort;
-import java.security.SecureRandom;
-import java.security.SecureRandomSpi;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,12 +63,21 @@ public final class Seam {
             Map.entry("java/time/YearMonth", Calendars.YearMonths.class),
             Map.entry("java/time/InstantSource", Calendars.Sources.class),
             Map.entry("java/util/Calendar", Calendars.Days.class),
+            Map.entry("java/util/GregorianCalendar", Calendars.Days.class),
+            Map.entry("java/util/stream/Gatherers", ConcurrentSteps.class),
+            Map.entry("java/lang/management/ManagementFactory", ManagedBeans.class),
+            Map.entry("java/util/random/RandomGenerator$StreamableGenerator", Chances.Streamable.class),
+            Map.entry("java/util/random/RandomGenerator$SplittableGenerator", Chances.Splittable.class),
+            Map.entry("java/util/random/RandomGenerator$JumpableGenerator", Chances.Jumpable.class),
+            Map.entry("java/util/random/RandomGenerator$LeapableGenerator", Chances.Leapable.class),
             Map.entry("java/util/Collections", Chances.Shuffles.class),
             Map.entry("java/util/random/RandomGenerator", Chances.Generators.class),
             Map.entry("java/security/SecureRandom", Chances.Secure.class),
             Map.entry("java/security/KeyPairGenerator", Facts.KeyPairs.class),
             Map.entry("javax/crypto/KeyGenerator", Facts.Keys.class),
             Map.entry("java/net/InetAddress", Facts.Hosts.class),
+            Map.entry("java/net/Inet4Address", Facts.Hosts.class),
+            Map.entry("java/net/Inet6Address", Facts.Hosts.class),
             Map.entry("java/nio/file/Files", Facts.PathFiles.class),
             Map.entry("java/io/File", Facts.OldFiles.class),
             Map.entry("dev/darm/world/Effort", Efforts.class)));
@@ -336,7 +343,10 @@ public final class Seam {
     }
 
     static Instant instant(Surroundings here) {
-        long nanos = here.wallNanos();
+        return instant(here.wallNanos());
+    }
+
+    static Instant instant(long nanos) {
         return Instant.ofEpochSecond(Math.floorDiv(nanos, NANOS), Math.floorMod(nanos, NANOS));
     }
 
@@ -404,37 +414,6 @@ public final class Seam {
     public static void restarting(Object cell, Object cause) {
         Surroundings here = WorldThread.here();
         if (here != null && cause instanceof Throwable why) here.restarting(cell, why);
-    }
-
-    /** In place of {@code new SecureRandom()}: seeded in a world, the JDK's own outside. */
-    public static final class Entropy extends SecureRandom {
-        private static final long serialVersionUID = 1L;
-
-        public Entropy() {
-            super(new Source(), null);
-        }
-
-        private static final class Source extends SecureRandomSpi {
-            private static final long serialVersionUID = 1L;
-            private final transient SecureRandom real = new SecureRandom();
-
-            @Override
-            protected void engineSetSeed(byte[] seed) {}
-
-            @Override
-            protected void engineNextBytes(byte[] bytes) {
-                Surroundings here = WorldThread.here();
-                if (here == null) real.nextBytes(bytes);
-                else new SplittableRandom(Kept.seed(here)).nextBytes(bytes);
-            }
-
-            @Override
-            protected byte[] engineGenerateSeed(int count) {
-                byte[] seed = new byte[count];
-                engineNextBytes(seed);
-                return seed;
-            }
-        }
     }
 
     /** Before Scala reads a line: a machine waits here, where it keeps no lock that the next one needs. */

@@ -26,6 +26,7 @@ public final class SimulationAgent {
             throws ReflectiveOperationException {
         Optional<ClassFileTransformer> also = also(arguments == null ? "" : arguments);
         Unsalted.install(instrumentation);
+        JdkClasses.install(instrumentation);
         ThreadValues.install(instrumentation);
         System.setIn(new ConsoleInput(System.in));
         instrumentation.addTransformer(new Weaver());

@@ -23,7 +23,7 @@ final class Started {
     private Started() {}
 
     static Thread start(Surroundings here, Thread thread, Runnable work) {
-        requireRepeatable(here, "a thread that a class starts while it is initialised, '" + thread.getName() + "',");
+        requireRepeatable(here, "a thread '" + thread.getName() + "' that a class starts while it is initialised");
         Life life = new Life(thread);
         if (LIVES.putIfAbsent(thread, life) != null) throw new IllegalThreadStateException("started twice");
         here.executor().execute(() -> {
@@ -61,7 +61,10 @@ final class Started {
 
     /** A class is initialised once in a JVM, so what it begins then would be missing in all runs but the first: that fails the run. */
     static void requireRepeatable(Surroundings here, String what) {
-        if (inInitialiser()) throw here.leak(what);
+        Optional<String> type = initialised();
+        if (type.isPresent())
+            throw here.leak("%s (%s, which later runs of this JVM cannot use either; begin that work in a method)"
+                    .formatted(what, type.get()));
     }
 
     /** Whether a class is being initialised once for the JVM; one that each process initialises for itself is not, whoever uses it first. */

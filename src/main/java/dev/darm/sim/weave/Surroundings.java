@@ -15,6 +15,9 @@ public interface Surroundings {
     /** The wall clock of the machine that runs the current step: nanoseconds since 1970 UTC. */
     long wallNanos();
 
+    /** The same for the JDK and for logs. It does not count as a look of the program, of which many let time go on. */
+    long glance();
+
     /** The next seed of the machine that runs the current step. */
     long nextSeed();
 

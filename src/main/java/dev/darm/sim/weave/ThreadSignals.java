@@ -15,6 +15,9 @@ final class ThreadSignals {
 
     private static final long TURN_NANOS = 1_000_000;
 
+    /** In nanoseconds: the slack of Linux's timers. A loop that parks for one nanosecond would never get anywhere. */
+    private static final long SHORTEST_PARK = 50_000;
+
     /** The thread that the program has made, if it has; that has the flag then. */
     private final @Nullable WeakReference<Thread> made;
 
@@ -94,7 +97,9 @@ final class ThreadSignals {
     void park(Surroundings here, long nanos) {
         Thread carrier = Thread.currentThread();
         settle();
-        here.await(() -> permitted || isSet() || carrier.isInterrupted(), nanos);
+        here.await(
+                () -> permitted || isSet() || carrier.isInterrupted(),
+                nanos > 0 ? Math.max(SHORTEST_PARK, nanos) : nanos);
         permitted = false;
     }
 

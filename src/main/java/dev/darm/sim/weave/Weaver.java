@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Weaver implements ClassFileTransformer {
 
-    private static final ClassDesc ENTROPY = ClassDesc.of("dev.darm.sim.weave.Seam$Entropy");
+    private static final ClassDesc ENTROPY = ClassDesc.of("dev.darm.sim.weave.Entropy");
     private static final ClassDesc COUNTERS = ClassDesc.of("dev.darm.sim.weave.Counters");
     private static final ClassDesc INSTANCES = ClassDesc.of("dev.darm.sim.weave.Instances");
     private static final ClassDesc HOSTS = ClassDesc.of("dev.darm.sim.weave.Facts$Hosts");
@@ -60,6 +60,9 @@ final class Weaver implements ClassFileTransformer {
             SEAM,
             "java/util/Date.<init>()V",
             ClassDesc.of("dev.darm.sim.weave.Calendars"));
+
+    private static final Set<String> SECURE_CONSTRUCTORS =
+            Set.of("java/security/SecureRandom.<init>()V", "java/security/SecureRandom.<init>([B)V");
 
     private static final ClassDesc EXECUTOR = ClassDesc.of("java.util.concurrent.Executor");
 
@@ -166,6 +169,7 @@ final class Weaver implements ClassFileTransformer {
         ClassLoader outer = Heirs.weaveFor(loader);
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
+            KnownLibraries.loading(name, loader);
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
@@ -209,7 +213,6 @@ final class Weaver implements ClassFileTransformer {
                             .andThen(ClassTransform.endHandler(Weaver::addExecute))
                             .andThen(ClassTransform.endHandler(Forks::handOver)));
         String parent = model.superclass().map(ClassEntry::asInternalName).orElse("");
-        boolean secure = parent.equals("java/security/SecureRandom");
         boolean extendsRandom = parent.equals("java/util/Random");
         boolean[] any = new boolean[1];
         ClassDesc pool = POOLS.get(parent);
@@ -237,7 +240,7 @@ final class Weaver implements ClassFileTransformer {
                     || method.code()
                             .orElseThrow()
                             .elementStream()
-                            .anyMatch(e -> concerns(e, secure, once, numbers, application));
+                            .anyMatch(e -> concerns(e, once, numbers, application));
             if (!concerned) {
                 builder.with(method);
                 return;
@@ -245,8 +248,8 @@ final class Weaver implements ClassFileTransformer {
             any[0] = true;
             builder.transformMethod(
                     method,
-                    MethodTransform.transformingCode(
-                            new Rewriting(hook, secure, once, numbers, extendsRandom, application, name, new int[1])));
+                    MethodTransform.transformingCode(new Rewriting(
+                            hook, once, numbers, extendsRandom, application, name, new int[1], new int[1])));
         };
         boolean future = parent.equals("java/util/concurrent/CompletableFuture")
                 && model.methods().stream()
@@ -292,8 +295,7 @@ final class Weaver implements ClassFileTransformer {
         });
     }
 
-    private static boolean concerns(
-            CodeElement element, boolean secure, boolean once, boolean numbers, boolean application) {
+    private static boolean concerns(CodeElement element, boolean once, boolean numbers, boolean application) {
         return switch (element) {
             case InvokeInstruction call ->
                 once && (isNewCounter(call) || application && isSeededRandom(call) || isKept(call, application))
@@ -305,7 +307,7 @@ final class Weaver implements ClassFileTransformer {
                         || isNewRandom(call)
                         || isNamedPlace(call)
                         || SEEDED.containsKey(signature(call))
-                        || !secure && isNewSecureRandom(call);
+                        || isNewSecureRandom(call);
             case InvokeDynamicInstruction lambda -> References.any(lambda);
             case NewObjectInstruction made -> made.className().asInternalName().equals("java/security/SecureRandom");
             case FieldInstruction field -> numbers && isWritten(field, application);
@@ -398,7 +400,19 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private static boolean isNewSecureRandom(InvokeInstruction call) {
-        return call.opcode() == Opcode.INVOKESPECIAL && signature(call).equals("java/security/SecureRandom.<init>()V");
+        return call.opcode() == Opcode.INVOKESPECIAL && SECURE_CONSTRUCTORS.contains(signature(call));
+    }
+
+    /** In place of {@code super()} in a class that extends {@code SecureRandom}. */
+    private static void onSecureParent(CodeBuilder code, InvokeInstruction call) {
+        ClassDesc source = ClassDesc.of("java.security.SecureRandomSpi");
+        if (call.typeSymbol().parameterCount() > 0) code.pop();
+        code.invokestatic(ENTROPY, "source", MethodTypeDesc.of(source))
+                .aconst_null()
+                .invokespecial(
+                        call.owner().asSymbol(),
+                        "<init>",
+                        MethodTypeDesc.of(CD_void, source, ClassDesc.of("java.security.Provider")));
     }
 
     /**
@@ -430,15 +444,19 @@ final class Weaver implements ClassFileTransformer {
                         || owner.equals("java/util/concurrent/atomic/AtomicInteger"));
     }
 
+    /**
+     * @param kept how many calls were led to {@link Kept}
+     * @param unmade how many objects of {@link Entropy} wait for their constructor; with none, that of {@code SecureRandom} is the parent's
+     */
     private record Rewriting(
             @Nullable Hook hook,
-            boolean secure,
             boolean once,
             boolean numbers,
             boolean extendsRandom,
             boolean application,
             String type,
-            int[] kept)
+            int[] kept,
+            int[] unmade)
             implements CodeTransform {
 
         @Override
@@ -491,11 +509,16 @@ final class Weaver implements ClassFileTransformer {
                             .invokespecial(
                                     ClassDesc.of("java.util.Random"), "<init>", MethodTypeDesc.of(CD_void, CD_long));
                 case InvokeInstruction call
-                when !secure && isNewSecureRandom(call) ->
-                    code.invokespecial(ENTROPY, "<init>", MethodTypeDesc.of(CD_void));
+                when isNewSecureRandom(call) && unmade[0] > 0 -> {
+                    unmade[0]--;
+                    code.invokespecial(ENTROPY, "<init>", call.typeSymbol());
+                }
+                case InvokeInstruction call when isNewSecureRandom(call) -> onSecureParent(code, call);
                 case NewObjectInstruction made
-                when !secure && made.className().asInternalName().equals("java/security/SecureRandom") ->
+                when made.className().asInternalName().equals("java/security/SecureRandom") -> {
+                    unmade[0]++;
                     code.new_(ENTROPY);
+                }
                 case InvokeInstruction call
                 when SEEDED.containsKey(signature(call)) -> {
                     ClassDesc source = SEEDED.getOrDefault(signature(call), SEAM);

@@ -1,5 +1,7 @@
 package dev.darm.sim.weave;
 
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
@@ -8,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a simulated world; of all that a world has, one runs at any time. */
-public class WorldThread extends Thread {
+public class WorldThread extends Thread implements InstantSource {
 
     /** The worlds that the calling thread has made and not closed. */
     private static final ThreadLocal<Set<Surroundings>> DRIVEN =
@@ -50,6 +52,12 @@ public class WorldThread extends Thread {
 
     public final Surroundings surroundings() {
         return surroundings;
+    }
+
+    /** The time of its world, for {@link JdkClasses}. */
+    @Override
+    public final Instant instant() {
+        return Seam.instant(surroundings.glance());
     }
 
     public final HeldLocks held() {
