@@ -2,7 +2,6 @@ package dev.darm.sim;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.ByteArrayOutputStream;
-import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.net.Inet4Address;
@@ -28,10 +27,11 @@ import java.util.Collections;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import java.util.logging.Level;
@@ -98,14 +98,12 @@ final class InnerTraps {
                 "GregorianCalendar",
                 system -> new GregorianCalendar().toInstant() + " "
                         + GregorianCalendar.getInstance().toInstant());
-        all.put("dates in zip files and properties", system -> {
+        all.put("dates in zip files", system -> {
             ZipEntry entry = new ZipEntry("a");
             try (ZipOutputStream zip = new ZipOutputStream(new ByteArrayOutputStream())) {
                 zip.putNextEntry(entry);
             }
-            StringWriter text = new StringWriter();
-            new Properties().store(text, null);
-            return entry.getLastModifiedTime() + " " + text.toString().strip();
+            return entry.getLastModifiedTime();
         });
     }
 
@@ -118,9 +116,12 @@ final class InnerTraps {
                                 .nextInt() + " "
                         + RandomGenerator.of("SecureRandom").nextInt());
         all.put("other ways to a SecureRandom", system -> {
-            var wanted = DrbgParameters.instantiation(128, DrbgParameters.Capability.NONE, null);
-            return new SecureRandom(new byte[] {1}).nextInt() + " " + Arrays.toString(SecureRandom.getSeed(4)) + " "
-                    + SecureRandom.getInstance("DRBG", wanted).nextInt() + " " + new Dice().nextInt() + " "
+            var wanted = DrbgParameters.instantiation(128, DrbgParameters.Capability.RESEED_ONLY, null);
+            SecureRandom drbg = SecureRandom.getInstance("DRBG", wanted);
+            drbg.reseed();
+            return drbg.getProvider().getName() + " " + new SecureRandom(new byte[] {1}).nextInt() + " "
+                    + Arrays.toString(SecureRandom.getSeed(4)) + " "
+                    + drbg.nextInt() + " " + new Dice().nextInt() + " "
                     + new Dice().other.nextInt();
         });
         all.put("SHA1PRNG with a seed", system -> derived());
@@ -178,6 +179,7 @@ final class InnerTraps {
             future.defaultExecutor().execute(() -> future.complete(System.nanoTime()));
             return future.get();
         });
+        all.put("mapConcurrent that ends early", system -> mapped());
         all.put("StreamSupport", system -> {
             List<Integer> numbers = IntStream.range(0, 2_000).boxed().toList();
             List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
@@ -190,6 +192,19 @@ final class InnerTraps {
                     return millis;
                 }))
                 .toList()));
+    }
+
+    /** How many mappers came to their end, where only the first was wanted. */
+    private static int mapped() throws InterruptedException {
+        AtomicInteger ended = new AtomicInteger();
+        Optional<Integer> first = Stream.of(1, 2, 3)
+                .gather(Gatherers.mapConcurrent(3, seconds -> {
+                    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(seconds));
+                    return Thread.interrupted() ? 0 : ended.incrementAndGet();
+                }))
+                .findFirst();
+        Thread.sleep(5_000);
+        return first.orElseThrow() * ended.get();
     }
 
     private static void addMachine(Map<String, Traps.Trap> all) {
@@ -205,7 +220,8 @@ final class InnerTraps {
         all.put("registerMBean", system -> {
             ObjectName name = new ObjectName("shop:type=Timer");
             ManagementFactory.getPlatformMBeanServer().registerMBean(new Timer(), name);
-            return ManagementFactory.getPlatformMBeanServer().getAttribute(name, "Active");
+            return ManagementFactory.getPlatformMBeanServer().getAttribute(name, "Active") + " "
+                    + ManagementFactory.getPlatformMBeanServer().equals(ManagementFactory.getPlatformMBeanServer());
         });
         all.put("other ways to the date of a file", system -> {
             Path file = Files.createTempFile("trap", null);

@@ -90,7 +90,7 @@ class TrapsTest {
     void whatTheJdkDoesForItsCallerIsDoneInTheRun() throws GeneralSecurityException {
         assertThat(here.get("clocks within the JDK")).startsWith("2026-01-01 --01-01 00:");
         assertThat(here.get("GregorianCalendar")).matches("2026-01-01T\\S+ 2026-01-01T\\S+");
-        assertThat(here.get("dates in zip files and properties")).startsWith("2026-01-01T");
+        assertThat(here.get("dates in zip files")).startsWith("2026-01-01T");
         assertThat(here.get("order of methods")).startsWith("[addChance, addClocks, addMachine, addTo, addWaits");
         // a lock is tried once a millisecond
         assertThat(here.get("StampedLock")).matches("0 true in 100[01]");
@@ -100,6 +100,8 @@ class TrapsTest {
                 .containsEntry("class that extends CompletableFuture", "late in 1000")
                 .containsEntry("park for a nanosecond", "room in 100")
                 .containsEntry("mapConcurrent", "[300, 100, 200] in 300")
+                .containsEntry("mapConcurrent that ends early", "1")
+                .containsEntry("registerMBean", "false true")
                 .containsEntry("StreamSupport", "true")
                 .containsEntry("SHA1PRNG with a seed", InnerTraps.derived());
     }

@@ -6,6 +6,7 @@ import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
@@ -36,8 +37,15 @@ public abstract sealed class Ciphers permits FileDates {
     }
 
     public static void initSign(Signature signature, PrivateKey key) throws InvalidKeyException {
-        if (WorldThread.here() == null) signature.initSign(key);
-        else signature.initSign(key, new Entropy());
+        // that chooses the provider
+        signature.initSign(key);
+        if (WorldThread.here() != null && isOfTheJdk(signature.getProvider())) signature.initSign(key, new Entropy());
+    }
+
+    /** Any other is woven, and may do otherwise where it is given chance. */
+    static boolean isOfTheJdk(Provider provider) {
+        ClassLoader loader = provider.getClass().getClassLoader();
+        return loader == null || loader == ClassLoader.getPlatformClassLoader();
     }
 
     public static void init(Cipher cipher, int mode, Key key) throws InvalidKeyException {

@@ -1,6 +1,8 @@
 package dev.darm.sim.weave;
 
+import java.security.Provider;
 import java.security.SecureRandom;
+import java.security.SecureRandomParameters;
 import java.security.SecureRandomSpi;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ public final class Entropy extends SecureRandom {
     }
 
     private Entropy(SecureRandom real, boolean repeatable) {
-        super(new Source(real, repeatable), null);
+        super(new Source(real, repeatable), real.getProvider());
         this.algorithm = real.getAlgorithm();
     }
 
@@ -40,6 +42,11 @@ public final class Entropy extends SecureRandom {
     /** For a class that extends {@code SecureRandom} and names no source. */
     public static SecureRandomSpi source() {
         return new Source(new SecureRandom(), false);
+    }
+
+    /** For the same. */
+    public static Provider provider() {
+        return new SecureRandom().getProvider();
     }
 
     @Override
@@ -72,6 +79,24 @@ public final class Entropy extends SecureRandom {
         protected void engineNextBytes(byte[] bytes) {
             repeatable = false;
             draw(bytes, decided ? null : WorldThread.here());
+        }
+
+        @Override
+        protected void engineNextBytes(byte[] bytes, SecureRandomParameters parameters) {
+            // that refuses what its algorithm does not take
+            real.nextBytes(bytes, parameters);
+            engineNextBytes(bytes);
+        }
+
+        @Override
+        protected void engineReseed(@Nullable SecureRandomParameters parameters) {
+            if (parameters == null) real.reseed();
+            else real.reseed(parameters);
+        }
+
+        @Override
+        protected @Nullable SecureRandomParameters engineGetParameters() {
+            return real.getParameters();
         }
 
         @Override

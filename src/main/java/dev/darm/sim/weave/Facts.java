@@ -221,7 +221,7 @@ public final class Facts {
             if (WorldThread.here() == null) return generator;
             String algorithm = generator.getAlgorithm().toUpperCase(Locale.ROOT);
             if (KEY_BITS.get(algorithm) instanceof Integer bits) generator.initialize(bits, new Entropy());
-            else if (algorithm.startsWith("ML-"))
+            else if (algorithm.startsWith("ML-") && Ciphers.isOfTheJdk(generator.getProvider()))
                 try {
                     generator.initialize(
                             new NamedParameterSpec(USUAL_LATTICES.getOrDefault(algorithm, algorithm)), new Entropy());

@@ -9,9 +9,12 @@ import java.nio.file.FileVisitor;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.DosFileAttributeView;
+import java.nio.file.attribute.DosFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The calls among {@link Instances} that tell when a real file was written, and what {@link Facts.PathFiles} needs for the same: in a world all were when it began. */
@@ -25,14 +28,15 @@ public abstract sealed class FileDates extends Ciphers permits MachineReadings {
     }
 
     public static BasicFileAttributes readAttributes(BasicFileAttributeView view) throws IOException {
-        BasicFileAttributes real = view.readAttributes();
-        return real instanceof PosixFileAttributes posix
-                ? undated(posix, PosixFileAttributes.class)
-                : undated(real, BasicFileAttributes.class);
+        return undated(view.readAttributes(), BasicFileAttributes.class);
     }
 
     public static PosixFileAttributes readAttributes(PosixFileAttributeView view) throws IOException {
         return undated(view.readAttributes(), PosixFileAttributes.class);
+    }
+
+    public static DosFileAttributes readAttributes(DosFileAttributeView view) throws IOException {
+        return undated(view.readAttributes(), DosFileAttributes.class);
     }
 
     /** Any value of an attribute. */
@@ -47,7 +51,11 @@ public abstract sealed class FileDates extends Ciphers permits MachineReadings {
         InvocationHandler undated = (proxy, method, arguments) -> method.getReturnType() == FileTime.class
                 ? FileTime.fromMillis(Facts.WRITTEN_MILLIS)
                 : method.invoke(real, arguments);
-        return type.cast(Proxy.newProxyInstance(Facts.class.getClassLoader(), new Class<?>[] {type}, undated));
+        Class<?>[] kinds = Stream.of(type, PosixFileAttributes.class, DosFileAttributes.class)
+                .filter(kind -> kind.isInstance(real))
+                .distinct()
+                .toArray(Class<?>[]::new);
+        return type.cast(Proxy.newProxyInstance(Facts.class.getClassLoader(), kinds, undated));
     }
 
     /** Shows {@code visitor} no real dates. */

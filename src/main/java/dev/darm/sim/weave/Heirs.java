@@ -54,6 +54,7 @@ final class Heirs {
     static final List<String> OF_THREADS = List.of("sleep", "yield", "onSpinWait", "interrupted", "currentThread");
 
     static final String THREAD = "java/lang/Thread";
+    private static final String WORKER = "java/util/concurrent/ForkJoinWorkerThread";
     private static final String FUTURE = "java/util/concurrent/Future";
 
     /** Stands for a method with code of its own. */
@@ -95,7 +96,7 @@ final class Heirs {
     }
 
     /** A plug-in may have another class of that name. */
-    private static boolean isForTheClassPath() {
+    static boolean isForTheClassPath() {
         ClassLoader loader = LOADER.get();
         return loader == null || loader == Heirs.class.getClassLoader();
     }
@@ -107,8 +108,8 @@ final class Heirs {
     }
 
     private static Optional<String> source(String owner, String method) {
-        if (owner.equals(THREAD) && OF_THREADS.contains(method.substring(0, method.indexOf('('))))
-            return Optional.of(THREAD);
+        if ((owner.equals(THREAD) || owner.equals(WORKER))
+                && OF_THREADS.contains(method.substring(0, method.indexOf('(')))) return Optional.of(THREAD);
         if (owner.startsWith("java/")) return Optional.ofNullable(Instances.receiver(owner, method));
         Optional<String> known = KNOWN.get(owner + "." + method);
         if (known == null) KNOWN.put(owner + "." + method, known = read(owner, method));

@@ -142,6 +142,8 @@ public final class Instances extends QueueWaits {
     /** The class by which a call is replaced, which its receiver is a kind of; null when it is not replaced. */
     static @Nullable String receiver(String owner, String nameAndDescriptor) {
         if (Heirs.receiver(owner, nameAndDescriptor) instanceof String inherited) return inherited;
+        // a plug-in that only looks at classes need not see this package
+        if (owner.equals("java/lang/Class") && !Heirs.isForTheClassPath()) return null;
         String kind = ANYWHERE.getOrDefault(nameAndDescriptor, KINDS.getOrDefault(owner, owner));
         String found = TYPES.get(kind + "." + nameAndDescriptor);
         return found != null
@@ -394,7 +396,7 @@ public final class Instances extends QueueWaits {
 
     public static long readLock(StampedLock lock) {
         Surroundings here = WorldThread.here();
-        if (here == null) return lock.readLock();
+        if (here == null || isOwn(lock)) return lock.readLock();
         long stamp;
         while ((stamp = lock.tryReadLock()) == 0) here.await(() -> false, TRY_LOCK);
         return stamp;
@@ -402,12 +404,14 @@ public final class Instances extends QueueWaits {
 
     public static long tryReadLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
-        return here == null ? lock.tryReadLock(time, unit) : taken(here, lock::tryReadLock, unit.toNanos(time));
+        return here == null || isOwn(lock)
+                ? lock.tryReadLock(time, unit)
+                : taken(here, lock::tryReadLock, unit.toNanos(time));
     }
 
     public static long writeLock(StampedLock lock) {
         Surroundings here = WorldThread.here();
-        if (here == null) return lock.writeLock();
+        if (here == null || isOwn(lock)) return lock.writeLock();
         long stamp;
         while ((stamp = lock.tryWriteLock()) == 0) here.await(() -> false, TRY_LOCK);
         return stamp;
@@ -415,7 +419,14 @@ public final class Instances extends QueueWaits {
 
     public static long tryWriteLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
         Surroundings here = WorldThread.here();
-        return here == null ? lock.tryWriteLock(time, unit) : taken(here, lock::tryWriteLock, unit.toNanos(time));
+        return here == null || isOwn(lock)
+                ? lock.tryWriteLock(time, unit)
+                : taken(here, lock::tryWriteLock, unit.toNanos(time));
+    }
+
+    /** The methods of a subclass may do more, and must be called. */
+    private static boolean isOwn(StampedLock lock) {
+        return lock.getClass() != StampedLock.class;
     }
 
     /** Tries for {@code nanos} until {@code attempt} gives a stamp; 0 where it never does. */

@@ -41,9 +41,9 @@ final class JdkClasses implements ClassFileTransformer {
     private static final ClassTransform MILLIS =
             ClassTransform.transformingMethodBodies(JdkClasses::readsMillis, JdkClasses::withMillisOfTheWorld);
 
+    /** Not {@code Date}: by that the JDK checks certificates, and those of today were not valid yet when runs begin. */
     private static final Map<String, ClassTransform> CHANGES = Map.of(
             "java/time/Clock", INSTANT,
-            "java/util/Date", MILLIS,
             "java/util/GregorianCalendar", MILLIS,
             "java/util/zip/ZipOutputStream", MILLIS,
             "java/util/stream/AbstractPipeline", SEQUENTIAL);
@@ -58,13 +58,12 @@ final class JdkClasses implements ClassFileTransformer {
         try {
             List<Class<?>> types = new ArrayList<>();
             for (String name : CHANGES.keySet()) types.add(Class.forName(name.replace('/', '.'), false, null));
+            // it stays: a library of mocks changes a class anew from its first bytes
             instrumentation.addTransformer(changes, true);
             instrumentation.retransformClasses(types.toArray(Class<?>[]::new));
             if (changes.failure != null) throw changes.failure;
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
             throw new IllegalStateException("this JDK's clocks and streams are made otherwise than known", e);
-        } finally {
-            instrumentation.removeTransformer(changes);
         }
     }
 

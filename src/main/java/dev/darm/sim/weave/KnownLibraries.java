@@ -2,6 +2,7 @@ package dev.darm.sim.weave;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,35 +14,41 @@ final class KnownLibraries {
         void of(Class<?> type) throws ReflectiveOperationException;
     }
 
-    /** By the internal name of the class that keeps them. */
-    private static final Map<String, Reset> RESETS = Map.of(
-            // it makes its schedulers anew when they are next used
-            "reactor/core/scheduler/Schedulers",
-            type -> type.getMethod("shutdownNow").invoke(null),
-            // it would find the pools of earlier runs gone, at a moment that the garbage collector decides
-            "org/apache/commons/pool2/impl/EvictionTimer",
-            KnownLibraries::clearMaps);
+    /** @param keeper the class that keeps them, in the package that makes them */
+    private record Library(String keeper, Reset reset) {}
 
-    /** The loaders of those that this JVM has used. */
-    private static final Map<String, ClassLoader> LOADED = new ConcurrentHashMap<>();
+    private static final List<Library> ALL = List.of(
+            // it makes its schedulers anew when they are next used
+            new Library("reactor.core.scheduler.Schedulers", type -> type.getMethod("shutdownNow")
+                    .invoke(null)),
+            // it would find the pools of earlier runs gone, at a moment that the garbage collector decides
+            new Library("org.apache.commons.pool2.impl.EvictionTimer", KnownLibraries::clearMaps));
+
+    /** Those that have made a pool in the last run, each with a class of theirs. What only tests have used is left alone. */
+    private static final Map<Library, Class<?>> USED = new ConcurrentHashMap<>();
 
     private KnownLibraries() {}
 
-    /** Called for each class that is loaded. */
-    static void loading(String name, ClassLoader loader) {
-        if (RESETS.containsKey(name)) LOADED.put(name, loader);
+    /** Called where a pool with a timer is made. */
+    static void makingPool() {
+        if (WorldThread.here() == null) return;
+        Origin.caller().ifPresent(maker -> {
+            for (Library library : ALL)
+                if (library.keeper.startsWith(maker.getPackageName() + ".")) USED.put(library, maker);
+        });
     }
 
     /** Called before each run. */
     static void reset() {
-        RESETS.forEach((name, reset) -> {
-            if (!(LOADED.get(name) instanceof ClassLoader loader)) return;
+        USED.forEach((library, maker) -> {
             try {
-                reset.of(Class.forName(name.replace('/', '.'), true, loader));
+                library.reset.of(Class.forName(library.keeper, true, maker.getClassLoader()));
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("cannot take from " + name + " what it has of an earlier run", e);
+                throw new IllegalStateException(
+                        "cannot take from " + library.keeper + " what it has of an earlier run", e);
             }
         });
+        USED.clear();
     }
 
     private static void clearMaps(Class<?> type) throws IllegalAccessException {

@@ -19,15 +19,20 @@ public final class ManagedBeans {
 
     private static final Map<Object, MBeanServer> OF_PROCESSES = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private ManagedBeans() {}
-
-    /** In a world one that asks for the process at each call, for a static field may keep it. */
-    public static MBeanServer getPlatformMBeanServer() {
-        if (WorldThread.here() == null) return ManagementFactory.getPlatformMBeanServer();
-        return (MBeanServer) Proxy.newProxyInstance(
+    /** Made when it is first wanted. */
+    private static final class Shared {
+        /** It asks for the process at each call, for a static field may keep it. */
+        static final MBeanServer OF_WORLDS = (MBeanServer) Proxy.newProxyInstance(
                 ManagedBeans.class.getClassLoader(),
                 new Class<?>[] {MBeanServer.class},
-                (proxy, method, arguments) -> call(method, arguments));
+                (proxy, method, arguments) ->
+                        method.getName().equals("equals") ? proxy == arguments[0] : call(method, arguments));
+    }
+
+    private ManagedBeans() {}
+
+    public static MBeanServer getPlatformMBeanServer() {
+        return WorldThread.here() == null ? ManagementFactory.getPlatformMBeanServer() : Shared.OF_WORLDS;
     }
 
     static void reset() {

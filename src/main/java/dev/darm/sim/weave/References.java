@@ -3,6 +3,7 @@ package dev.darm.sim.weave;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
@@ -57,7 +58,7 @@ final class References {
         String owner = method.owner().descriptorString();
         String receiver = Instances.receiver(
                 owner.substring(1, owner.length() - 1), method.methodName() + method.lookupDescriptor());
-        if (receiver == null || isPlainOffer(method)) return null;
+        if (receiver == null || isPlainOffer(method) || method.owner().equals(ConstantDescs.CD_Class)) return null;
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor())
                 .insertParameterTypes(0, ClassDesc.ofInternalName(receiver));
         return MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, INSTANCES, method.methodName(), type);

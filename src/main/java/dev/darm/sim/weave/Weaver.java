@@ -169,7 +169,6 @@ final class Weaver implements ClassFileTransformer {
         ClassLoader outer = Heirs.weaveFor(loader);
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
-            KnownLibraries.loading(name, loader);
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
@@ -406,13 +405,13 @@ final class Weaver implements ClassFileTransformer {
     /** In place of {@code super()} in a class that extends {@code SecureRandom}. */
     private static void onSecureParent(CodeBuilder code, InvokeInstruction call) {
         ClassDesc source = ClassDesc.of("java.security.SecureRandomSpi");
-        if (call.typeSymbol().parameterCount() > 0) code.pop();
-        code.invokestatic(ENTROPY, "source", MethodTypeDesc.of(source))
-                .aconst_null()
-                .invokespecial(
-                        call.owner().asSymbol(),
-                        "<init>",
-                        MethodTypeDesc.of(CD_void, source, ClassDesc.of("java.security.Provider")));
+        ClassDesc provider = ClassDesc.of("java.security.Provider");
+        inWorld(code, call, () -> {
+            if (call.typeSymbol().parameterCount() > 0) code.pop();
+            code.invokestatic(ENTROPY, "source", MethodTypeDesc.of(source))
+                    .invokestatic(ENTROPY, "provider", MethodTypeDesc.of(provider))
+                    .invokespecial(call.owner().asSymbol(), "<init>", MethodTypeDesc.of(CD_void, source, provider));
+        });
     }
 
     /**

@@ -29,6 +29,10 @@ public class WorldTimedPool extends ScheduledThreadPoolExecutor {
             this::afterExecute,
             this::terminated);
 
+    {
+        KnownLibraries.makingPool();
+    }
+
     public WorldTimedPool(int threads) {
         super(threads);
     }
