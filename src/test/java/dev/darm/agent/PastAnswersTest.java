@@ -16,6 +16,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Questions for a time of the past. Everything here was learned on 2026-01-01. */
 class PastAnswersTest {
@@ -127,6 +129,31 @@ class PastAnswersTest {
 
         assertThat(agent.ask("When does the Lindow gym open now?").text()).isEqualTo("The Lindow gym opens at 6.");
         assertThat(agent.ask("When does the Lindow gym open?").text()).isEqualTo("The Lindow gym opens at 6.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "28-11-2026, 15-12-2026",
+        "03.11.2026, 02.12.2026",
+        "11-28-2026, 12-15-2026",
+        "2026-11-03-Barrel check, 2026-12-20-Barrel check"
+    })
+    void theNameOfANoteTellsItsDayInOtherFormsToo(String earlier, String later) throws IOException {
+        agent.learn(earlier + ".md", "The rain barrel holds 120 litres.");
+        agent.learn(later + ".md", "The rain barrel holds 300 litres.");
+
+        Answer answer = agent.ask("How many litres does the rain barrel hold?");
+        assertThat(answer.text()).contains("300");
+        assertThat(answer.before()).isPresent();
+    }
+
+    @Test
+    void aDayThatMayBeAMonthDatesNothing() throws IOException {
+        agent.learn("03-11-2026.md", "The rain barrel holds 120 litres.");
+        agent.learn("02-12-2026.md", "The rain barrel holds 300 litres.");
+
+        assertThat(agent.ask("How many litres does the rain barrel hold?").before())
+                .isEmpty();
     }
 
     @Test

@@ -53,7 +53,8 @@ final class MarkdownInline {
     private static final Pattern NOTE_OF_WORDS =
             Pattern.compile("(?:(?<=[^\\s(][^\\s(]|[^\\s(] )|(?=..\\p{Lu}\\p{Ll}))\\^\\[\\S{1,60} .{0,60}?\\p{L}{2}");
 
-    private static final Pattern ENDS_A_SENTENCE = Pattern.compile("(?:^|[.!?][\"'\u201D\u2019)]?)\\s*+$");
+    private static final Pattern ENDS_A_SENTENCE =
+            Pattern.compile("(?:^|(?<word>[\\p{L}.]*)[.!?][\"'\u201D\u2019)]?)\\s*+$");
 
     private static final Pattern NEXT_SENTENCE = Pattern.compile("\\s++[*_]{0,3}\\p{Lu}");
 
@@ -179,7 +180,6 @@ final class MarkdownInline {
                         .useTransparentBounds(true)
                         .lookingAt()) return at;
         String note = plain(text.substring(at + 2, close));
-        // the point of "approx." ends no sentence
         boolean sentence = endsASentence()
                 && (Assertion.closed(note)
                         || close + 1 == text.length()
@@ -195,9 +195,8 @@ final class MarkdownInline {
 
     /** Whether what was read so far is nothing, or ends as a sentence does. */
     private boolean endsASentence() {
-        return ENDS_A_SENTENCE
-                .matcher(out.substring(Math.max(0, out.length() - 8)))
-                .find();
+        Matcher end = ENDS_A_SENTENCE.matcher(out.substring(Math.max(0, out.length() - 16)));
+        return end.find() && (end.group("word") == null || !Sentences.isAbbreviation(end.group("word")));
     }
 
     private int image(int at) {
@@ -217,6 +216,8 @@ final class MarkdownInline {
         String words = out.substring(from).strip();
         if (apart
                 && !words.isEmpty()
+                // one word in the same line may be the first of a name
+                && (words.indexOf(' ') > 0 || text.startsWith("\n", end))
                 && Character.isLetterOrDigit(words.codePointBefore(words.length()))
                 && NEXT_SENTENCE.matcher(text).region(end, text.length()).lookingAt())
             out.insert(out.indexOf(words, from) + words.length(), '.');

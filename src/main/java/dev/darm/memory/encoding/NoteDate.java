@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.claim.SaidAt;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +26,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final int LINES_FOR_A_TITLE = 5;
 
     private static final Pattern DATE = Pattern.compile("(?<!\\d)(\\d{4})[-_.]?(\\d{2})[-_.]?(\\d{2})(?!\\d)");
+
+    private static final Pattern YEAR_LAST =
+            Pattern.compile("(?<![\\dv]|\\d[-_.])(\\d\\d)([-_.])(\\d\\d)\\2(\\d{4})(?![-_.]?\\d)");
 
     /** The months in English, German, French and Spanish, January first. */
     static final List<Set<String>> MONTHS = List.of(
@@ -135,7 +140,21 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     /** The date in the name of a file. */
     static Optional<LocalDate> named(String uri) {
-        return in(uri.substring(uri.lastIndexOf('/') + 1));
+        String name = uri.substring(uri.lastIndexOf('/') + 1);
+        return in(name).or(() -> yearLast(name));
+    }
+
+    /** The one date in {@code name} that ends with its year. With points the day comes first; otherwise it must be plain which number is the month. */
+    private static Optional<LocalDate> yearLast(String name) {
+        List<MatchResult> found = YEAR_LAST.matcher(name).results().limit(2).toList();
+        if (found.size() != 1) return Optional.empty();
+        MatchResult date = found.getFirst();
+        int one = Integer.parseInt(date.group(1));
+        int two = Integer.parseInt(date.group(3));
+        if (date.group(2).equals(".") && two <= MONTHS.size())
+            return in("%s-%s-%s".formatted(date.group(4), date.group(3), date.group(1)));
+        if (one != two && Math.max(one, two) <= MONTHS.size()) return Optional.empty();
+        return in(String.format(Locale.ROOT, "%s-%02d-%02d", date.group(4), Math.min(one, two), Math.max(one, two)));
     }
 
     /** The one date in {@code text}, as {@code 2026-03-04}, {@code 2026_03_04} or {@code 20260304}. */
@@ -215,8 +234,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
                                 : TemporalAdjusters.nextOrSame(weekday));
     }
 
-    /** The date, unless a part of {@code path} says it already. */
+    /** The date, unless a part of {@code path} says it already in a way that is read as one: "2026-11-03-Key note" does not. */
     Optional<String> unlessIn(List<String> path) {
-        return day.map(LocalDate::toString).filter(date -> path.stream().noneMatch(part -> part.contains(date)));
+        return day.map(LocalDate::toString).filter(date -> path.stream()
+                .noneMatch(part -> part.contains(date) && SaidAt.of(part).isPresent()));
     }
 }

@@ -1,6 +1,9 @@
 package dev.darm.memory.encoding;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -28,11 +31,11 @@ final class NoteMarks {
     private static final String STATES = "TO[D]O|DOING|NOW|LATER|IN-PROGRESS|WAITING|DONE|CANCELL?ED";
 
     private static final Pattern TASK = Pattern.compile(
-            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\\\?\\[([ xX/<>-])\\\\?]\\s+|(" + STATES + ")\\s+)(\\S.*)");
+            "(\\s*(?:[-*+]|\\d{1,3}[.)])\\s+)(?:\\\\?\\[([ xX/<>!?-])\\\\?]\\s+|(" + STATES + ")\\s+)(\\S.*)");
 
     /** A box as people type it, or a program for texts draws it. Several in a line, and one before a bare yes or no, are the choices of a form. */
     private static final Pattern BARE_BOX = Pattern.compile(
-            "(\\s*+)(?:(?:[-*+] ++)?(?:(?<open>\u2610)|[\u2611\u2612]\uFE0F?) *+|\\\\?\\[(?:(?<blank> )|[xX](?!\\\\?] ++(?:marks|means|is|denotes|indicates|stands|shows) ))\\\\?] ++)"
+            "(\\s*+)(?:(?:[-*+] ++)?(?:(?<open>\u2610)|[\u2611\u2612]\uFE0F?) *+|\\\\?\\[(?:(?<blank> )|[xX](?!\\\\?] ++(?:\\p{Ll}+s|in) .*\\.\\s*$))\\\\?] ++)"
                     + "(?!(?i:yes|no)\\W*+$|.*(?:[\u2610-\u2612]|\\[[ xX]\\\\?]))(?<words>\\S.*)");
 
     /** When a task of Logseq is planned or due, as in Org mode. */
@@ -52,6 +55,16 @@ final class NoteMarks {
     /** The clock of a task, and the marks around a hint. */
     private static final Pattern OF_LOGSEQ =
             Pattern.compile("\\s*+(?::LOGBOOK:|:END:|CLOCK: \\[.*|#\\+(?:BEGIN|END)_[A-Z]+)\\s*");
+
+    /** The hint of Excalidraw to its readers, and its names for pictures. */
+    private static final Pattern OF_EXCALIDRAW =
+            Pattern.compile("==.{1,4}Switch to EXCALIDRAW VIEW.*|\\p{XDigit}{40}: \\[\\[.*");
+
+    private static final Pattern ID = Pattern.compile("\\s*+id:: ([0-9a-f-]{36})\\s*+");
+
+    /** A block of one line that can stand within a sentence. */
+    private static final Pattern SHORT_BLOCK =
+            Pattern.compile("\\s*+- (?!.*(?:\\(\\(|~~))([\\p{L}\\p{N}].{0,160}?)\\.?\\s*+");
 
     /** Another block by its id, or something that the program draws. */
     private static final Pattern REFERENCE = Pattern.compile(
@@ -97,11 +110,29 @@ final class NoteMarks {
                 .orElse("");
     }
 
+    /** {@code lines} with the words of a block of theirs where a sentence names it by its id. */
+    static List<String> withNamedBlocks(List<String> lines) {
+        Map<String, String> blocks = new HashMap<>();
+        for (int at = 1; at < lines.size(); at++) {
+            if (!lines.get(at).contains("id:: ")) continue;
+            Matcher id = ID.matcher(lines.get(at));
+            Matcher block = SHORT_BLOCK.matcher(lines.get(at - 1));
+            if (id.matches() && block.matches()) blocks.put("((" + id.group(1) + "))", block.group(1));
+        }
+        if (blocks.isEmpty()) return lines;
+        return lines.stream()
+                .map(line -> WITHIN_A_SENTENCE
+                        .matcher(line)
+                        .replaceAll(
+                                named -> Matcher.quoteReplacement(blocks.getOrDefault(named.group(), named.group()))))
+                .toList();
+    }
+
     /** {@code line} as text; blank when it says nothing. */
     static String plain(String line) {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
-        if (OF_LOGSEQ.matcher(text).matches()) return "";
+        if (OF_LOGSEQ.matcher(text).matches() || OF_EXCALIDRAW.matcher(text).matches()) return "";
         if (EMPTY_FIELD.matcher(text).matches()) text = text.stripTrailing() + " (empty)";
         if (text.contains("[ ]")) text = EMPTY_BOX.matcher(text).replaceFirst("$1 " + WORDLESS);
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);

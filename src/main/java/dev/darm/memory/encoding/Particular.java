@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A value of which a named thing has one at a time, however an English sentence words it: the day on which it was built or expires, who leads it, where it has its seat,
@@ -15,10 +16,13 @@ record Particular(Set<String> of, Given value) {
     private static final LatestReadings<String, Optional<Particular>> LATEST =
             new LatestReadings<>(1_024, ParticularReader::read);
 
-    private static final int MONTHS_TO_RECUR = 10;
+    private static final int MONTHS_TO_RECUR = 3;
 
     /** Letters that a short form has fewer than its name, at least: Martin is not Martina. */
     private static final int SHORTER_BY = 3;
+
+    /** Nor is Paul Pauline. */
+    private static final Pattern OF_A_WOMAN = Pattern.compile("i[an]n?[ae]|ett[ae]|ell[ae]|ica");
 
     /** A value. None excludes what is the same more exactly. */
     sealed interface Given {}
@@ -55,6 +59,8 @@ record Particular(Set<String> of, Given value) {
         String full = whole.words.getFirst();
         return brief.words.getLast().equals(whole.words.getLast())
                 && full.length() - given.length() >= SHORTER_BY
+                && (given.length() == 1
+                        || !OF_A_WOMAN.matcher(full.substring(given.length())).matches())
                 && full.startsWith(given.replaceFirst("(?<=...)e$", ""));
     }
 

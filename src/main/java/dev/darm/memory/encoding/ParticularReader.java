@@ -108,7 +108,7 @@ final class ParticularReader {
 
     /** What somebody does to something, and may do again: who completed the marathon, signed in or gave birth. */
     private static final Pattern DEED = Pattern.compile(
-            "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?! *(?:in|on|at|by|for|to|with|its)\\b| *$)"
+            "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?! *(?:in|on|at|by|for|to|with|its|\\p{Ll}+ly(?= +(?:in|on|at)\\b))\\b| *$)"
                     + "|\\b(?:completed|finished) by\\b|\\bsigned (?:in|on) (?:in|on|at)\\b|\\bg[ai]ve[ns]? birth\\b");
 
     /** A count is a state, and no way or gift from one to another. */
@@ -140,8 +140,9 @@ final class ParticularReader {
             current currently now total all exactly number stands people located based situated hosts serves holds maintains keeps where by good permanently""");
 
     /** So are these, which elsewhere name a part: "The Brixa office has 25 employees". */
-    private static final Pattern IDLE_PHRASE = Pattern.compile("\\b(?:(?:office|post)(?= of +(?:of\\w+|" + OFFICE
-            + "))|home(?= to)|(?<=offloors  )building|(?:[Cc]onstruction|building)(?= (?:of|was) .*offinishing))\\b");
+    private static final Pattern IDLE_PHRASE = Pattern.compile(
+            "\\b(?:(?:office|post)(?= of +(?:of\\w+|" + OFFICE
+                    + "))|home(?= to)|first(?= +of(?:founding|building))|(?<=offloors  )building|(?:[Cc]onstruction|building)(?= (?:of|was) .*offinishing))\\b");
 
     private static final Set<String> TITLES =
             StopWords.words("dr mr mrs ms prof sir van von de upon am street road lane");

@@ -59,6 +59,12 @@ final class Sentences {
         return cut.spans;
     }
 
+    /** Whether a point behind {@code word} is known to be that of an abbreviation. */
+    static boolean isAbbreviation(String word) {
+        String small = word.toLowerCase(Locale.ROOT);
+        return NEVER_LAST.contains(small) || MAYBE_LAST.contains(small) || SHORTENED.contains(small);
+    }
+
     private void run() {
         int start = 0;
         int at = 0;

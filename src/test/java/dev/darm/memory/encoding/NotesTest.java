@@ -293,6 +293,39 @@ class NotesTest {
     }
 
     @Test
+    void anAbbreviationOrALogoCutsNoSentence() {
+        assertThat(claims("a.md", "The firm Acme Inc.^[Founded in Oslo.] sells pumps to Brixa."))
+                .containsExactly("The firm Acme Inc. (Founded in Oslo) sells pumps to Brixa.");
+        assertThat(claims("a.md", "![Acme](logo.png) Cloud stores all files in Oslo."))
+                .containsExactly("Acme Cloud stores all files in Oslo.");
+        assertThat(claims("a.md", "[x] represents the floor of the number x."))
+                .noneMatch(claim -> claim.contains("Done"));
+    }
+
+    @Test
+    void aBoxThatIsUrgentOrInDoubtIsNotDone() {
+        assertThat(claims("a.md", "- [!] Pay the water bill\n- [?] Book the ferry\n"))
+                .containsExactly("To do: Pay the water bill", "To do: Book the ferry");
+    }
+
+    @Test
+    void aBlockOfTheSameNoteStandsWhereItIsNamed() {
+        String id = "6571aa10-1b2c-4d3e-8f40-aa11bb22cc77";
+
+        assertThat(claims("a.md", "- the town hall\n  id:: " + id + "\n- The raffle takes place in ((" + id + ")).\n"))
+                .contains("The raffle takes place in the town hall.");
+    }
+
+    @Test
+    void whatExcalidrawWritesForItselfIsNoClaim() {
+        assertThat(claims(
+                        "a.md",
+                        "==\u26A0  Switch to EXCALIDRAW VIEW in the menu. \u26A0==\n\nThe pond is 80 cm deep.\n\n"
+                                + "ab".repeat(20) + ": [[Pond 1.png]]\n"))
+                .containsExactly("The pond is 80 cm deep.");
+    }
+
+    @Test
     void aTickedBoxMayGoOnInLowerCase() {
         assertThat(claims("a.md", "[x] buy milk\n[ ] call the plumber\n[x] pay the rent\n"))
                 .containsExactly("Done: buy milk", "To do: call the plumber", "Done: pay the rent");

@@ -68,6 +68,7 @@ final class ParticularTest {
             Ingrid finished her Zermatt marathon in 2019.     | Ingrid finished her Zermatt marathon in 2023.
             The Zermatt race was completed by Ingrid in 2019. | The Zermatt race was completed by Ingrid in 2023.
             Brixa IT has 9 employees.                         | Brixa has 400 employees.
+            The Brixa report is due on 31 October 2025.       | The Brixa report is due on 30 April 2026.
             Ingrid signed in on 3 March 2026.                 | Ingrid signed in on 4 March 2026.
             """)
     void whatHasNoNameOrHappensAgainIsNone(String one, String other) {
@@ -93,9 +94,12 @@ final class ParticularTest {
     @CsvSource(delimiter = '|', textBlock = """
             The Varn tender is due on 15 December 2026. | The deadline for the Varn tender is 15 January 2027.
             The treasurer of Brixa is Martin Drewell.   | The treasurer of Brixa is Martina Drewell.
+            The treasurer of Brixa is Paul Drewell.     | The treasurer of Brixa is Pauline Drewell.
+            Brixa was first founded in 1985.            | Brixa was founded in 1988.
+            Lindow Hall opened officially in 1985.      | Lindow Hall opened in 1988.
             The treasurer of Brixa is Karl Drewell.     | The treasurer of Brixa is Katherine Drewell.
             """)
-    void aDeadlineOverNewYearAndARelativeAre(String one, String other) {
+    void aDeadlineOverNewYearARelativeAndAnAdverbHideNone(String one, String other) {
         assertThat(HeadingScope.mayDisagree(one, other)).isTrue();
     }
 
