@@ -85,7 +85,7 @@ record Particular(Set<String> of, Given value) {
         };
     }
 
-    /** What is due or closes in two years may do so in each, unless it is only put off over New Year. */
+    /** A thing that is due or closes in two years may do so in each, unless it is only put off over New Year. */
     private static boolean mayRecur(Day one, Day two) {
         return differ(one.year, two.year)
                 && (one.month == 0

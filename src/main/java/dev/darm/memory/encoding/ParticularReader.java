@@ -106,7 +106,7 @@ final class ParticularReader {
 
     private static final Pattern PAST = Pattern.compile("\\b(?:was|were|had|former|previous|until|moved)\\b");
 
-    /** What somebody does to something, and may do again: who completed the marathon, signed in or gave birth. */
+    /** A deed that somebody may do again: who completed the marathon, signed in or gave birth. */
     private static final Pattern DEED = Pattern.compile(
             "\\b(?:built|completed|finished|opened|signed|published|launched|founded) (?! *(?:in|on|at|by|for|to|with|its|\\p{Ll}+ly(?= +(?:in|on|at)\\b))\\b| *$)"
                     + "|\\b(?:completed|finished) by\\b|\\bsigned (?:in|on) (?:in|on|at)\\b|\\bg[ai]ve[ns]? birth\\b");

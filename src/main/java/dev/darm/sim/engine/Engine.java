@@ -75,11 +75,6 @@ public final class Engine implements Surroundings {
     /** When the run's clock starts: 2026-01-01T00:00:00Z. */
     public static final long EPOCH_SECONDS = 1_767_225_600L;
 
-    /** Looks at the clock in a step that take no time, and the time that each further one takes. */
-    private static final int FREE_LOOKS = 1_000;
-
-    private static final long LOOK_NANOS = 1_000;
-
     private final Options options;
     private final Observer observer;
     private final RandomGenerator picks;
@@ -492,10 +487,9 @@ public final class Engine implements Surroundings {
         return (machine == null ? Machine.Clock.TRUE : machine.clock()).wall(localNow());
     }
 
-    /** A step that looks at the clock again and again waits for it, and so time goes on; faster, once it has waited long. */
     private void looked() {
         Machine.Step step = currentStep();
-        if (step != null && ++step.looks > FREE_LOOKS) step.cpu += Math.max(LOOK_NANOS, step.looks / 100);
+        if (step != null) step.look();
     }
 
     @Override

@@ -357,6 +357,11 @@ public final class Machine {
 
     /** A step's own record while it runs; one a thread, used again. */
     static final class Step {
+        /** Looks at the clock that take no time, and the time that each further one takes. */
+        private static final int FREE_LOOKS = 1_000;
+
+        private static final long LOOK_NANOS = 1_000;
+
         @Nullable
         Machine machine;
 
@@ -372,9 +377,14 @@ public final class Machine {
         long waiting;
 
         /** How often it has looked at the clock. */
-        int looks;
+        private int looks;
 
         ArrayList<Runnable> handedOut = new ArrayList<>();
+
+        /** A step that looks at the clock again and again waits for it, and so time goes on; faster, once it has waited long. */
+        void look() {
+            if (++looks > FREE_LOOKS) cpu += Math.max(LOOK_NANOS, looks / 100);
+        }
 
         void begin(Machine of, long at) {
             machine = of;

@@ -32,7 +32,7 @@ public final class Entropy extends SecureRandom {
         this.algorithm = real.getAlgorithm();
     }
 
-    /** What a program gets that asks for {@code real} by its name; that itself outside of a world. */
+    /** The generator for a program that asks for {@code real} by its name; that itself outside of a world. */
     static SecureRandom instead(SecureRandom real) {
         return WorldThread.here() == null
                 ? real
