@@ -55,7 +55,8 @@ public final class Refusal extends RuntimeException {
         String message = String.valueOf(cause.getMessage());
         return message.contains("had already been terminated")
                 || message.contains("cannot create children while terminating")
-                || message.contains("after materializer has been shutdown");
+                || message.contains("after materializer has been shutdown")
+                || message.contains("shutdown while materializing");
     }
 
     public static Refusal stopping() {

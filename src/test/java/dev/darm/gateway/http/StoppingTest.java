@@ -51,6 +51,9 @@ class StoppingTest {
         assertThat(Objects.requireNonNull(cutOff.getCause())).matches(Refusal::isOfStopping);
         assertThat(catchThrowable(() -> Source.never().runWith(Sink.seq(), system)))
                 .matches(Refusal::isOfStopping);
+        // Akka's words where the end falls within the start of a stream
+        assertThat(new IllegalStateException("Materializer shutdown while materializing stream"))
+                .matches(Refusal::isOfStopping);
         assertThat(Refusal.isOfStopping(new IllegalStateException("another"))).isFalse();
     }
 
