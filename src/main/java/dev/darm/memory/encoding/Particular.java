@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -40,17 +41,22 @@ record Particular(Set<String> of, Given value) {
 
     /** Whether two sentences give one particular values that cannot both be true. */
     static boolean differ(String text, String other) {
-        return of(text).flatMap(one -> of(other).filter(two -> one.of.equals(two.of) && one.excludes(two.value)))
-                .isPresent();
+        return ofTheSame(text, other, (one, two) -> one.excludes(two.value));
     }
 
     /** Whether two sentences name one holder of an office, once in short: "K. Drewell" or "Kate Drewell" for "Katherine Drewell". */
     static boolean nameOneHolder(String text, String other) {
-        return of(text).flatMap(one -> of(other)
-                        .filter(two -> one.of.equals(two.of)
-                                && one.value instanceof Person first
-                                && two.value instanceof Person second
-                                && (shortens(first, second) || shortens(second, first))))
+        return ofTheSame(
+                text,
+                other,
+                (one, two) -> one.value instanceof Person first
+                        && two.value instanceof Person second
+                        && (shortens(first, second) || shortens(second, first)));
+    }
+
+    /** Whether both sentences give the same particular of the same thing, and {@code holds} is true of the two. */
+    private static boolean ofTheSame(String text, String other, BiPredicate<Particular, Particular> holds) {
+        return of(text).flatMap(one -> of(other).filter(two -> one.of.equals(two.of) && holds.test(one, two)))
                 .isPresent();
     }
 

@@ -36,12 +36,17 @@ public final class ConcurrentSteps {
         private boolean handOn(int left, Gatherer.Downstream<? super R> next) {
             boolean wanted = false;
             try {
-                while (results.size() > left
-                        || !results.isEmpty() && results.getFirst().isDone()) if (!next.push(first())) return false;
-                return wanted = true;
+                while (isDue(left)) if (!next.push(first())) return false;
+                wanted = true;
+                return true;
             } finally {
                 if (!wanted) end();
             }
+        }
+
+        private boolean isDue(int left) {
+            return results.size() > left
+                    || !results.isEmpty() && results.getFirst().isDone();
         }
 
         private R first() {

@@ -9,7 +9,6 @@ import java.net.URL;
 import java.net.URLConnection;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +34,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import java.util.stream.BaseStream;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,30 +70,15 @@ public final class Instances extends QueueWaits {
             Map.entry("java/util/concurrent/locks/ReentrantLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock", LOCK),
-            Map.entry("com/sun/management/UnixOperatingSystemMXBean", "com/sun/management/OperatingSystemMXBean"),
-            Map.entry("java/util/stream/Stream", "java/util/stream/BaseStream")));
-
-    /** Looked for by the names of their methods, since so many classes mention them. */
-    private static final String STREAMS = "java/util/stream/";
+            Map.entry("com/sun/management/UnixOperatingSystemMXBean", "com/sun/management/OperatingSystemMXBean")));
 
     /** Methods that are known by themselves, whatever class they are called by, and the class that has them. */
-    private static final Map<String, String> ANYWHERE = Map.of(
-            "parallelStream()Ljava/util/stream/Stream;",
-            "java/util/Collection",
-            "fork()Ljava/util/concurrent/ForkJoinTask;",
-            "java/util/concurrent/ForkJoinTask");
+    private static final Map<String, String> ANYWHERE =
+            Map.of("fork()Ljava/util/concurrent/ForkJoinTask;", "java/util/concurrent/ForkJoinTask");
 
     /** The methods that are looked for by their names. */
-    static final List<String> NAMES = List.of(
-            "parallelStream",
-            "parallel",
-            "fork",
-            "wait",
-            "notify",
-            "notifyAll",
-            "lastModified",
-            "getMethods",
-            "getDeclaredMethods");
+    static final List<String> NAMES =
+            List.of("fork", "wait", "notify", "notifyAll", "lastModified", "getMethods", "getDeclaredMethods");
 
     private static final Map<String, String> TYPES = new TreeMap<>();
 
@@ -121,11 +100,8 @@ public final class Instances extends QueueWaits {
     static Set<String> owners() {
         TreeSet<String> owners = new TreeSet<>(KINDS.keySet());
         owners.addAll(TYPES.values());
-        owners.removeIf(owner -> owner.startsWith(STREAMS)
-                || owner.equals("java/util/Collection")
-                || owner.equals("java/io/File")
-                || owner.equals("java/lang/Class")
-                || owner.equals("java/lang/Object"));
+        owners.removeIf(owner ->
+                owner.equals("java/io/File") || owner.equals("java/lang/Class") || owner.equals("java/lang/Object"));
         return owners;
     }
 
@@ -520,27 +496,5 @@ public final class Instances extends QueueWaits {
         Surroundings here = WorldThread.here();
         if (here == null) runtime.halt(status);
         else here.exit(status);
-    }
-
-    // ---- parallel streams, which in a world run in the step, one element after another
-
-    public static <T extends @Nullable Object> Stream<T> parallelStream(Collection<T> collection) {
-        return WorldThread.here() == null ? collection.parallelStream() : collection.stream();
-    }
-
-    public static <T extends @Nullable Object, S extends BaseStream<T, S>> S parallel(BaseStream<T, S> stream) {
-        return WorldThread.here() == null ? stream.parallel() : stream.sequential();
-    }
-
-    public static IntStream parallel(IntStream stream) {
-        return WorldThread.here() == null ? stream.parallel() : stream;
-    }
-
-    public static LongStream parallel(LongStream stream) {
-        return WorldThread.here() == null ? stream.parallel() : stream;
-    }
-
-    public static DoubleStream parallel(DoubleStream stream) {
-        return WorldThread.here() == null ? stream.parallel() : stream;
     }
 }

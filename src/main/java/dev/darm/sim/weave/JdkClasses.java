@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the few methods by which the JDK reads the wall clock or runs a stream in parallel for its callers: too many ways lead there to redirect each, from
  * {@code MonthDay.now()} to the date of an entry of a zip file. The JDK cannot see this package, so it knows a {@link WorldThread} as an {@code InstantSource}.
+ * It also makes the immutable collections {@link Unsalted}.
  */
 final class JdkClasses implements ClassFileTransformer {
 
@@ -48,22 +49,20 @@ final class JdkClasses implements ClassFileTransformer {
             "java/util/zip/ZipOutputStream", MILLIS,
             "java/util/stream/AbstractPipeline", SEQUENTIAL);
 
-    /** The JVM would swallow it. */
-    private @Nullable RuntimeException failure;
-
     private JdkClasses() {}
 
     static void install(Instrumentation instrumentation) {
-        JdkClasses changes = new JdkClasses();
         try {
             List<Class<?>> types = new ArrayList<>();
-            for (String name : CHANGES.keySet()) types.add(Class.forName(name.replace('/', '.'), false, null));
+            List<String> names = new ArrayList<>(Unsalted.SALTED);
+            names.addAll(CHANGES.keySet());
+            for (String name : names) types.add(Class.forName(name.replace('/', '.'), false, null));
             // it stays: a library of mocks changes a class anew from its first bytes
-            instrumentation.addTransformer(changes, true);
+            instrumentation.addTransformer(new JdkClasses(), true);
             instrumentation.retransformClasses(types.toArray(Class<?>[]::new));
-            if (changes.failure != null) throw changes.failure;
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
-            throw new IllegalStateException("this JDK's clocks and streams are made otherwise than known", e);
+            throw new IllegalStateException(
+                    "this JDK's collections, clocks or streams are made otherwise than known", e);
         }
     }
 
@@ -74,14 +73,15 @@ final class JdkClasses implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        ClassTransform change = name == null ? null : CHANGES.get(name);
+        if (name == null) return null;
+        ClassTransform change = Unsalted.SALTED.contains(name) ? Unsalted.CHANGE : CHANGES.get(name);
         if (change == null) return null;
         try {
             ClassFile classFile = ClassFile.of();
             return classFile.transformClass(classFile.parse(bytes), change);
         } catch (RuntimeException e) {
-            failure = e;
-            return null;
+            Weaver.halt(name, e);
+            throw e;
         }
     }
 

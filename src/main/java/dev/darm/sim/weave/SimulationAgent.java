@@ -25,7 +25,6 @@ public final class SimulationAgent {
     public static void premain(@Nullable String arguments, Instrumentation instrumentation)
             throws ReflectiveOperationException {
         Optional<ClassFileTransformer> also = also(arguments == null ? "" : arguments);
-        Unsalted.install(instrumentation);
         JdkClasses.install(instrumentation);
         ThreadValues.install(instrumentation);
         System.setIn(new ConsoleInput(System.in));

@@ -185,14 +185,18 @@ final class Weaver implements ClassFileTransformer {
             if (Initialisers.any(loader, name, pool, foreign)) woven = Initialisers.weave(woven);
             return woven == bytes ? null : woven;
         } catch (RuntimeException | LinkageError e) {
-            // the JVM would swallow it and load the class as it is: a leak that nobody sees
-            System.err.println("darm agent: cannot weave " + name + ": " + e);
-            e.printStackTrace();
-            Runtime.getRuntime().halt(70);
+            halt(name, e);
             throw e;
         } finally {
             Heirs.weaveFor(outer);
         }
+    }
+
+    /** Ends the JVM, which would swallow the {@code failure} and load the class as it is: a leak that nobody sees. */
+    static void halt(String name, Throwable failure) {
+        System.err.println("darm agent: cannot weave " + name + ": " + failure);
+        failure.printStackTrace();
+        Runtime.getRuntime().halt(70);
     }
 
     private static boolean needsCode(String name, ConstantPool pool, boolean application) {
