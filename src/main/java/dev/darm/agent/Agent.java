@@ -142,6 +142,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Inquiry after(UnaryOperator<Course> stage) {
             return new Inquiry(id, stage.apply(course), agenda, filter, model, startedNanos, replyTo);
         }
+
+        Inquiry withoutList() {
+            return new Inquiry(id, course, Optional.empty(), filter, model, startedNanos, replyTo);
+        }
     }
 
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
@@ -275,9 +279,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         search(
                 inquiry,
                 Optional.empty(),
-                ref -> agenda.isPresent()
-                        ? new Recall.Search(agenda.get().question(), Care.QUICK, filter, ref)
-                        : new Recall.Lookup(question, filter, hasModel() ? Breadth.WIDE : Breadth.NARROW, ref));
+                agenda.isPresent()
+                        ? ref -> new Recall.Search(agenda.get().question(), Care.QUICK, filter, ref)
+                        : lookup(inquiry));
+    }
+
+    private Function<ActorRef<Found>, Recall.Command> lookup(Inquiry inquiry) {
+        Breadth breadth = hasModel() ? Breadth.WIDE : Breadth.NARROW;
+        return ref -> new Recall.Lookup(inquiry.question(), inquiry.filter(), breadth, ref);
     }
 
     private void search(Inquiry inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
@@ -326,6 +335,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void list(Inquiry inquiry, AgendaQuery agenda, Found.Context found) {
         Listing listing = Listing.of(agenda, found);
+        // no note has that day, but a sentence may tell of it in other ways
+        if (agenda.past() && listing.items().isEmpty()) {
+            search(inquiry.withoutList(), Optional.empty(), lookup(inquiry));
+            return;
+        }
         Answer answer = listing.answer(inquiry.id(), inquiry.question(), micros(inquiry));
         reply(inquiry.after(course -> course.found(found.with(listing.items()))), answer, List.of());
     }

@@ -260,7 +260,7 @@ class AgendaTest {
                 "What is a task?",
                 "What are action items?",
                 "What is open on Sunday?",
-                "What happened on 5 January?",
+                "What happened to the roof on 5 January?",
                 "What is on 31 February?"
             })
     void otherQuestionsAreForNone(String question) {

@@ -5,6 +5,8 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,12 +24,17 @@ public record SaidAt(String time) implements Comparable<SaidAt> {
 
     /** The last time in {@code heading}: the innermost. */
     public static Optional<SaidAt> of(String heading) {
-        if (heading.indexOf('-') < 0) return Optional.empty();
-        Matcher time = TIME.matcher(heading);
-        Optional<SaidAt> last = Optional.empty();
-        while (time.find())
-            last = Optional.of(new SaidAt(time.group(2) == null ? time.group(1) : time.group(1) + "T" + time.group(2)));
-        return last;
+        List<SaidAt> all = all(heading);
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
+    }
+
+    /** Each time in {@code heading}, in its order. */
+    public static List<SaidAt> all(String heading) {
+        if (heading.indexOf('-') < 0) return List.of();
+        List<SaidAt> all = new ArrayList<>(1);
+        for (Matcher time = TIME.matcher(heading); time.find(); )
+            all.add(new SaidAt(time.group(2) == null ? time.group(1) : time.group(1) + "T" + time.group(2)));
+        return all;
     }
 
     /** The last time in {@code heading} as a text by which later ones sort behind earlier ones; empty, and so before all, where it names none. */

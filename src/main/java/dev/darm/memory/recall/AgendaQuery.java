@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.NamedDate;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -19,11 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A list that a question asks for, and no single sentence answers: the open tasks, or what is on some days. It is told by the whole wording, in English.
+ * A list that a question asks for, and no single sentence answers: the open tasks, what is on some days, or what notes tell of days gone by. It is told by the whole wording, in English.
  *
  * @param days in their order, a week at most; none for the open tasks
+ * @param past whether it looks back on them ({@link Diary})
  */
-public record AgendaQuery(List<LocalDate> days) {
+public record AgendaQuery(List<LocalDate> days, boolean past) {
 
     /** So many claims are looked at for one list. */
     public static final int MOST_FOUND = 500;
@@ -32,6 +34,8 @@ public record AgendaQuery(List<LocalDate> days) {
     private static final String LEFT_TO_DO = "What is left to do?";
     private static final int LONGEST_QUESTION = 120;
     private static final int WEEK = 7;
+    private static final String HAPPENED = "What happened on ";
+    private static final AgendaQuery TASKS_LEFT = new AgendaQuery(List.of(), false);
 
     private static final String WE = "(?:i|we)";
     private static final String OUR = "(?:(?:all )?(?:of )?(?:my|our|the) |all )?";
@@ -69,7 +73,7 @@ public record AgendaQuery(List<LocalDate> days) {
 
     private static final Pattern WEEKDAY = Pattern.compile("(?:(this|next) )?(mon|tues|wednes|thurs|fri|satur|sun)day");
     private static final Pattern IN_FIGURES =
-            Pattern.compile("What is on (\\d{4}-\\d\\d-\\d\\d)(?: to (\\d{4}-\\d\\d-\\d\\d))?\\?");
+            Pattern.compile("What (?:is|happened) on (\\d{4}-\\d\\d-\\d\\d)(?: to (\\d{4}-\\d\\d-\\d\\d))?\\?");
     private static final Pattern CLOCK =
             Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d)(?!\\d)(?: ?([ap])m\\b)?");
 
@@ -90,13 +94,13 @@ public record AgendaQuery(List<LocalDate> days) {
     public static Optional<AgendaQuery> of(String question, LocalDate today) {
         if (question.length() > LONGEST_QUESTION) return Optional.empty();
         String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
-        if (FOR_TASKS.matcher(asked).matches()) return Optional.of(new AgendaQuery(List.of()));
+        if (FOR_TASKS.matcher(asked).matches()) return Optional.of(TASKS_LEFT);
         for (int at = asked.indexOf(' ') + 1; at > 0; at = asked.indexOf(' ', at) + 1) {
             if (!FOR_DAYS.matcher(asked.substring(0, at)).matches()) continue;
             Optional<AgendaQuery> found = when(asked.substring(at), today);
             if (found.isPresent()) return found;
         }
-        return Optional.empty();
+        return Diary.days(asked, today).map(days -> new AgendaQuery(days, true));
     }
 
     /** Whether {@code question} asks for a list, on whatever day. */
@@ -120,14 +124,15 @@ public record AgendaQuery(List<LocalDate> days) {
 
     /** The list of which {@code text} is the {@link #question}. */
     static Optional<AgendaQuery> named(String text) {
-        if (text.equals(LEFT_TO_DO)) return Optional.of(new AgendaQuery(List.of()));
+        if (text.equals(LEFT_TO_DO)) return Optional.of(TASKS_LEFT);
         Matcher figures = IN_FIGURES.matcher(text);
         if (!figures.matches()) return Optional.empty();
         Optional<LocalDate> first = Occasion.day(figures.group(1));
         Optional<LocalDate> last = figures.group(2) == null ? first : Occasion.day(figures.group(2));
         if (first.isEmpty() || last.isEmpty()) return Optional.empty();
         long more = ChronoUnit.DAYS.between(first.get(), last.get());
-        return more < 0 || more >= WEEK ? Optional.empty() : Optional.of(from(first.get(), last.get()));
+        if (more < 0 || more >= WEEK) return Optional.empty();
+        return Optional.of(new AgendaQuery(from(first.get(), last.get()).days, text.startsWith(HAPPENED)));
     }
 
     private static Optional<AgendaQuery> when(String words, LocalDate today) {
@@ -153,43 +158,46 @@ public record AgendaQuery(List<LocalDate> days) {
                 "next".equals(named.group(1)) ? TemporalAdjusters.next(day) : TemporalAdjusters.nextOrSame(day)));
     }
 
-    /** Without a year it is the next such day. */
-    private static Optional<LocalDate> date(String words, LocalDate today) {
+    /** Without a year it is the first such day from {@code since} on. */
+    static Optional<LocalDate> date(String words, LocalDate since) {
         String text = "on " + words.replaceFirst("^(?:\\p{L}{3,6}day,? )?(?:the )?", "");
         return NamedDate.in(text).stream()
                 .filter(date -> date.day() > 0 && date.to() - date.from() == text.length() - "on ".length())
-                .flatMap(date -> Occasion.day(date, today).stream())
+                .flatMap(date -> Occasion.day(date, since).stream())
                 .findFirst();
     }
 
     private static Optional<AgendaQuery> on(LocalDate day) {
-        return Optional.of(new AgendaQuery(List.of(day)));
+        return Optional.of(new AgendaQuery(List.of(day), false));
     }
 
     private static AgendaQuery from(LocalDate first, LocalDate last) {
-        return new AgendaQuery(first.datesUntil(last.plusDays(1)).toList());
+        return new AgendaQuery(first.datesUntil(last.plusDays(1)).toList(), false);
     }
 
-    /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims. */
+    /** The words under which the index of memory has {@code claim}, below {@code heading}, for lists; none for most claims without a date. */
     static Set<String> keysOf(String claim, String heading) {
         Set<String> keys = new TreeSet<>(Occasion.of(claim, heading).keys());
         // a ticked box tells that what stands behind it in its line is no task
         if (OpenTasks.isTask(claim, heading)
                 || OpenTasks.headsTasks(heading) && OpenTasks.boxed(claim).isPresent()) keys.add(TASK);
+        SaidAt.all(heading).forEach(said -> keys.add(Diary.key(said.day())));
         return keys;
     }
 
     /** Those under which all that belongs on this list stands. */
     Set<String> keys() {
         Set<String> keys = new TreeSet<>(days.isEmpty() ? Set.of(TASK) : Set.of());
-        days.forEach(day -> keys.addAll(Occasion.keysOf(day)));
+        days.forEach(
+                day -> keys.addAll(past ? Set.of(day.toString(), Diary.key(day.toString())) : Occasion.keysOf(day)));
         return keys;
     }
 
     /** A text that means this list on any day. A search for it finds what belongs on it, beside other things. */
     public String question() {
         if (days.isEmpty()) return LEFT_TO_DO;
-        return "What is on " + days.getFirst() + (days.size() == 1 ? "" : " to " + days.getLast()) + "?";
+        return (past ? HAPPENED : "What is on ") + days.getFirst() + (days.size() == 1 ? "" : " to " + days.getLast())
+                + "?";
     }
 
     /** Its days, such as "Tuesday, 5 January 2027"; empty for the open tasks. */
@@ -221,15 +229,14 @@ public record AgendaQuery(List<LocalDate> days) {
                             .find()
                     || TO_BE_FILLED.matcher(one.heading() + text).find()) continue;
             Occasion occasion = Occasion.of(text, one.heading());
-            Optional<LocalDate> day = days.isEmpty()
-                    ? Optional.of(LocalDate.MAX).filter(_ -> OpenTasks.isTask(text, one.heading()))
-                    : days.stream().filter(occasion::isOn).findFirst();
+            Optional<LocalDate> day = dayOf(one, occasion);
+            boolean planned = !days.isEmpty() && !past;
             if (day.isPresent() && !dropped.has(one))
                 items.add(new Item(
                         one,
                         day.get(),
-                        !days.isEmpty() && occasion.isOfAnyWeek() && !Occasion.repeats(text),
-                        days.isEmpty() ? 0 : minute(text)));
+                        planned && occasion.isOfAnyWeek() && !Occasion.repeats(text),
+                        planned ? minute(text) : 0));
         }
         return items.stream()
                 .sorted(Comparator.comparing(Item::guessed)
@@ -240,6 +247,15 @@ public record AgendaQuery(List<LocalDate> days) {
                                 item -> item.claim.sources().getFirst().line()))
                 .map(Item::claim)
                 .toList();
+    }
+
+    /** The first of its days for which {@code claim} belongs on this list. */
+    private Optional<LocalDate> dayOf(Candidate claim, Occasion occasion) {
+        if (past) return Diary.dayOf(claim, occasion, days);
+        return days.isEmpty()
+                ? Optional.of(LocalDate.MAX)
+                        .filter(_ -> OpenTasks.isTask(claim.claim().text(), claim.heading()))
+                : days.stream().filter(occasion::isOn).findFirst();
     }
 
     private static String line(Candidate claim) {

@@ -198,7 +198,7 @@ public final class LexicalIndex implements AutoCloseable {
             if (term.length() <= MAX_TERM_CHARS) document.add(new StringField(ENTRY, term, Field.Store.NO));
         Set<String> lists = AgendaQuery.keysOf(claim, heading);
         for (String list : lists) document.add(new StringField(AGENDA, list, Field.Store.NO));
-        if (!lists.isEmpty())
+        if (lists.stream().anyMatch(list -> !Diary.isKey(list)))
             Dropped.thingOf(claim)
                     .ifPresent(thing -> document.add(new BinaryDocValuesField(THING_OF, new BytesRef(thing))));
         Dropped.thingChangedBy(claim, heading)

@@ -169,6 +169,11 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
         return keys.stream().allMatch(key -> key.endsWith("DAY"));
     }
 
+    /** Whether it names days with their year. */
+    boolean hasDates() {
+        return keys.stream().anyMatch(key -> Character.isDigit(key.charAt(0)));
+    }
+
     boolean isOn(LocalDate day) {
         return keysOf(day).stream().anyMatch(keys::contains) && holds.test(day);
     }
