@@ -11,7 +11,6 @@ import dev.darm.codec.Hash;
 import dev.darm.memory.encoding.Topic;
 import dev.darm.memory.knowledge.Skepticism;
 import dev.darm.memory.library.Library;
-import dev.darm.memory.recall.AgendaQuery;
 import dev.darm.memory.recall.Breadth;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Care;
@@ -20,6 +19,7 @@ import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.recall.PointInTime;
 import dev.darm.memory.recall.Portion;
 import dev.darm.memory.recall.Recall;
+import dev.darm.memory.recall.Survey;
 import dev.darm.metrics.Meter;
 import dev.darm.model.Completion;
 import dev.darm.model.ModelTerms;
@@ -34,7 +34,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,30 +90,30 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     /** @param read whether the reranker was asked already */
     private record LookedUp(
-            Inquiry inquiry,
+            OpenAsk inquiry,
             Optional<Portion> read,
             @Nullable Found found,
             @Nullable Throwable failure) implements Command {}
 
     /** @param remark the name of the model; without a verdict, why there is none */
-    private record Inferred(Inquiry inquiry, Sources sources, ModelInference.@Nullable Verdict verdict, String remark)
+    private record Inferred(OpenAsk inquiry, Sources sources, ModelInference.@Nullable Verdict verdict, String remark)
             implements Command {}
 
     /** The search for {@code instead} ended, which a model wished that found no answer in {@code before}. */
     private record SearchedAgain(
-            Inquiry inquiry,
+            OpenAsk inquiry,
             Sources before,
             String instead,
             @Nullable Found found) implements Command {}
 
     /** The search for what is left to ask after {@code path} ended. */
     private record Followed(
-            Inquiry inquiry,
+            OpenAsk inquiry,
             List<Bridge> path,
             WithoutSteps instead,
             @Nullable Found found) implements Command {}
 
-    private record Debated(Inquiry inquiry, Gated gated, Debate debate) implements Command {}
+    private record Debated(OpenAsk inquiry, Gated gated, Debate debate) implements Command {}
 
     /** The way to an answer that is left where a path leads nowhere. */
     private sealed interface WithoutSteps {}
@@ -123,30 +122,6 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private record Extracted(Extraction.Outcome outcome, String remark) implements WithoutSteps {}
 
     private record ToBeWritten(Sources sources) implements WithoutSteps {}
-
-    /** A question on its way, with the models as its terms allow them. */
-    private record Inquiry(
-            String id,
-            Course course,
-            Optional<AgendaQuery> agenda,
-            MemoryFilter filter,
-            Optional<TextModel> model,
-            long startedNanos,
-            ActorRef<Answer> replyTo) {
-
-        /** As it is looked for: "yesterday" has its date. */
-        String question() {
-            return course.question();
-        }
-
-        Inquiry after(UnaryOperator<Course> stage) {
-            return new Inquiry(id, stage.apply(course), agenda, filter, model, startedNanos, replyTo);
-        }
-
-        Inquiry withoutList() {
-            return new Inquiry(id, course, Optional.empty(), filter, model, startedNanos, replyTo);
-        }
-    }
 
     /** The claims that may lie between a question and its answer. Chosen: each costs a search. */
     private static final int MOST_STEPS = 2;
@@ -209,9 +184,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
             }
             case Explain(String id, ActorRef<Explained> replyTo) -> replyTo.tell(new Explained(answered.course(id)));
             case GetEpisodes(ActorRef<Episodes> replyTo) -> replyTo.tell(new Episodes(List.copyOf(buffer.episodes())));
-            case LookedUp(Inquiry inquiry, Optional<Portion> read, Found found, Throwable failure) ->
+            case LookedUp(OpenAsk inquiry, Optional<Portion> read, Found found, Throwable failure) ->
                 onLookedUp(inquiry, read, found, failure);
-            case Debated(Inquiry inquiry, Gated gated, Debate debate) ->
+            case Debated(OpenAsk inquiry, Gated gated, Debate debate) ->
                 gate(
                         inquiry.after(course -> course.then(Course.Kind.DEBATE, debate.words(), debate.claims())),
                         gated.after(debate));
@@ -264,14 +239,14 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void lookUp(String asked, MemoryFilter filter, ModelTerms terms, ActorRef<Answer> replyTo) {
-        Optional<AgendaQuery> agenda = AgendaQuery.of(asked, today(filter));
+        Optional<Survey> survey = Survey.of(asked, today(filter));
         String question = Topic.dated(asked, today(filter));
         demand.asked(question);
         desk.model().ifPresent(TextModel::prepare);
-        Inquiry inquiry = new Inquiry(
+        OpenAsk inquiry = new OpenAsk(
                 ids.next(),
                 Course.of(question),
-                agenda,
+                survey,
                 filter,
                 desk.model().map(model -> model.on(terms)),
                 world.nanoTime(),
@@ -279,17 +254,17 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         search(
                 inquiry,
                 Optional.empty(),
-                agenda.isPresent()
-                        ? ref -> new Recall.Search(agenda.get().question(), Care.QUICK, filter, ref)
+                survey.isPresent()
+                        ? ref -> new Recall.Search(survey.get().question(), Care.QUICK, filter, ref)
                         : lookup(inquiry));
     }
 
-    private Function<ActorRef<Found>, Recall.Command> lookup(Inquiry inquiry) {
+    private Function<ActorRef<Found>, Recall.Command> lookup(OpenAsk inquiry) {
         Breadth breadth = hasModel() ? Breadth.WIDE : Breadth.NARROW;
         return ref -> new Recall.Lookup(inquiry.question(), inquiry.filter(), breadth, ref);
     }
 
-    private void search(Inquiry inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
+    private void search(OpenAsk inquiry, Optional<Portion> read, Function<ActorRef<Found>, Recall.Command> request) {
         getContext()
                 .ask(
                         Found.class,
@@ -300,7 +275,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     private void onLookedUp(
-            Inquiry inquiry, Optional<Portion> read, @Nullable Found found, @Nullable Throwable failure) {
+            OpenAsk inquiry, Optional<Portion> read, @Nullable Found found, @Nullable Throwable failure) {
         switch (found) {
             case null -> {
                 getContext().getLog().warn("recall did not answer {}: {}", inquiry.id(), String.valueOf(failure));
@@ -313,7 +288,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         Answer.cached(inquiry.id(), inquiry.question(), hit, micros(inquiry)),
                         hit.claims());
             case Found.Context context
-            when inquiry.agenda().isPresent() -> list(inquiry, inquiry.agenda().get(), context);
+            when inquiry.survey().isPresent() -> list(inquiry, inquiry.survey().get(), context);
             case Found.Context context -> {
                 Choice choice = choice(inquiry, context);
                 Optional<Portion> next = choice.toRead(read, hasModel());
@@ -333,18 +308,17 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private void list(Inquiry inquiry, AgendaQuery agenda, Found.Context found) {
-        Listing listing = Listing.of(agenda, found);
-        // no note has that day, but a sentence may tell of it in other ways
-        if (agenda.past() && listing.items().isEmpty()) {
-            search(inquiry.withoutList(), Optional.empty(), lookup(inquiry));
-            return;
-        }
-        Answer answer = listing.answer(inquiry.id(), inquiry.question(), micros(inquiry));
-        reply(inquiry.after(course -> course.found(found.with(listing.items()))), answer, List.of());
+    private void list(OpenAsk inquiry, Survey survey, Found.Context found) {
+        Listing.of(survey, found)
+                .ifPresentOrElse(
+                        listing -> reply(
+                                inquiry.after(course -> course.found(found.with(listing.items()))),
+                                listing.answer(inquiry.id(), inquiry.question(), micros(inquiry)),
+                                List.of()),
+                        () -> search(inquiry.withoutSurvey(), Optional.empty(), lookup(inquiry)));
     }
 
-    private Choice choice(Inquiry inquiry, Found.Context context) {
+    private Choice choice(OpenAsk inquiry, Found.Context context) {
         return Choice.of(inquiry.question(), context, today(inquiry.filter()), settings.caution());
     }
 
@@ -352,19 +326,19 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         return desk.model().filter(TextModel::isThere).isPresent();
     }
 
-    private boolean goesUsualWay(Inquiry inquiry, AnswerPolicy.Fork fork) {
+    private boolean goesUsualWay(OpenAsk inquiry, AnswerPolicy.Fork fork) {
         return desk.policy().goesUsualWay(inquiry.id(), inquiry.question(), fork);
     }
 
-    private void searchAnyway(Inquiry asked) {
-        Inquiry inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
+    private void searchAnyway(OpenAsk asked) {
+        OpenAsk inquiry = asked.after(course -> course.then(Course.Kind.RRC, "hit, which the policy passes over"));
         search(
                 inquiry,
                 Optional.of(Portion.Answers.ALL),
                 ref -> new Recall.Search(inquiry.question(), Care.FULL, inquiry.filter(), ref));
     }
 
-    private void infer(Inquiry inquiry, Choice choice) {
+    private void infer(OpenAsk inquiry, Choice choice) {
         Found.Context context = choice.found();
         if (!hasModel() || context.candidates().isEmpty() || !goesUsualWay(inquiry, AnswerPolicy.Fork.FOUND)) {
             extract(inquiry, choice, "");
@@ -378,7 +352,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         () -> write(inquiry, sources));
     }
 
-    private void write(Inquiry inquiry, Sources sources) {
+    private void write(OpenAsk inquiry, Sources sources) {
         Function<Completion, ModelInference.Verdict> check =
                 written -> ModelInference.check(written.text(), inquiry.question(), sources.claims());
         Writing way = Writing.chosen(
@@ -396,7 +370,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                                 : new Inferred(inquiry, sources, check.apply(completion), completion.model()));
     }
 
-    private void searchAgain(Inquiry inquiry, Sources before, String instead) {
+    private void searchAgain(OpenAsk inquiry, Sources before, String instead) {
         getContext()
                 .ask(
                         Found.class,
@@ -422,7 +396,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     /** A model's answer leaves only when its sources bear it out; otherwise the extracted one does, and says why. */
     private void onInferred(Inferred inferred) {
-        Inquiry inquiry = inferred.inquiry()
+        OpenAsk inquiry = inferred.inquiry()
                 .after(course -> course.then(
                         Course.Kind.MODEL, Writing.outcome(inferred.verdict(), inferred.sources(), inferred.remark())));
         Sources sources = inferred.sources();
@@ -440,15 +414,15 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private void abstain(Inquiry inquiry, Found.Context context, String remark) {
+    private void abstain(OpenAsk inquiry, Found.Context context, String remark) {
         conclude(inquiry, new Extracted(Extraction.nearest(inquiry.question(), context), remark), List.of());
     }
 
-    private void extract(Inquiry asked, Choice choice, String why) {
+    private void extract(OpenAsk asked, Choice choice, String why) {
         String remark = both(why, Slips.remark(asked.question(), choice.found()));
         TimeOfQuestion timely = choice.timely();
         Extraction.Outcome direct = choice.direct();
-        Inquiry inquiry = asked.after(course -> course.ranked(choice.found(), direct, settings.caution()));
+        OpenAsk inquiry = asked.after(course -> course.ranked(choice.found(), direct, settings.caution()));
         List<Bridge> bridges = Bridge.beside(
                 direct, inquiry.question(), timely.found(), desk.laws().now());
         Optional<Bridge> bridge = Bridge.next(bridges, direct);
@@ -464,9 +438,9 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
-    private void follow(Inquiry inquiry, List<Bridge> path, WithoutSteps instead) {
+    private void follow(OpenAsk inquiry, List<Bridge> path, WithoutSteps instead) {
         Bridge bridge = path.getLast();
-        Inquiry further = inquiry.after(course -> course.then(
+        OpenAsk further = inquiry.after(course -> course.then(
                 Course.Kind.STEP,
                 "this says who or what is meant, so the question is asked anew with that name",
                 List.of(bridge.claim().claim().id())));
@@ -482,7 +456,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
 
     private void onFollowed(Followed followed) {
         if (!(followed.found() instanceof Found.Context context)) {
-            Inquiry late =
+            OpenAsk late =
                     followed.inquiry().after(course -> course.then(Course.Kind.STEP, "memory did not answer in time"));
             switch (followed.instead()) {
                 case Extracted(var outcome, String remark) ->
@@ -496,7 +470,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = TimeOfQuestion.of(
                 bridge.question(), context, today(followed.inquiry().filter()));
         Extraction.Outcome outcome = bridge.answer(timely, settings.caution());
-        Inquiry inquiry =
+        OpenAsk inquiry =
                 followed.inquiry().after(course -> course.found(context).ranked(context, outcome, settings.caution()));
         Optional<Bridge> next = Bridge.next(
                 Bridge.all(bridge.question(), timely.found(), desk.laws().now()), outcome);
@@ -521,7 +495,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     /** @param steps by which the question led to what was extracted */
-    private void conclude(Inquiry inquiry, Extracted extracted, List<Candidate> steps) {
+    private void conclude(OpenAsk inquiry, Extracted extracted, List<Candidate> steps) {
         Answer answer = Answer.extracted(
                 inquiry.id(), inquiry.question(), extracted.outcome(), extracted.remark(), micros(inquiry));
         List<Hash> claims = extracted.outcome() instanceof Extraction.Supported supported
@@ -534,13 +508,13 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         finish(inquiry, Gated.of(answer.reachedBy(steps), claims, disagreement));
     }
 
-    private void finish(Inquiry asked, Gated gated) {
+    private void finish(OpenAsk asked, Gated gated) {
         boolean again = asked.filter().equals(MemoryFilter.NONE) && taught.contains(asked.question());
         if (gated.answer().abstained()) reply(asked, gated.answer(), List.of());
         else gate(again ? earning(asked, Rewards.Part.REPROCESSED) : asked, gated);
     }
 
-    private void debate(Inquiry inquiry, Gated gated) {
+    private void debate(OpenAsk inquiry, Gated gated) {
         ActorRef<Command> self = getContext().getSelf();
         getContext()
                 .spawnAnonymous(Debate.on(
@@ -553,12 +527,12 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     }
 
     /** The skepticism gate: commit, flag, or abstain. A doubtful answer is debated once. A committed answer from long-term memory teaches every cache. */
-    private void gate(Inquiry asked, Gated gated) {
+    private void gate(OpenAsk asked, Gated gated) {
         Answer answer = gated.answer();
         Skepticism.Belief belief = gated.belief(desk.gate());
         Skepticism.Stance stance =
                 desk.gate().stance(belief, desk.calibration().of(answer.confidence()) - answer.confidence());
-        Inquiry inquiry = asked.after(course -> course.gated(stance, belief));
+        OpenAsk inquiry = asked.after(course -> course.gated(stance, belief));
         switch (stance) {
             case COMMIT -> {
                 // the cache would give one part of what a model wrote from several claims
@@ -573,7 +547,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private void teach(Inquiry inquiry, Answer answer) {
+    private void teach(OpenAsk inquiry, Answer answer) {
         // what answers within a part of memory need not answer elsewhere
         if (!inquiry.filter().equals(MemoryFilter.NONE) || !answer.isFitForACache()) return;
         if (!answer.path().isEmpty())
@@ -587,11 +561,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         }
     }
 
-    private Inquiry earning(Inquiry inquiry, Rewards.Part part) {
+    private OpenAsk earning(OpenAsk inquiry, Rewards.Part part) {
         return inquiry.after(course -> answered.earning(inquiry.id(), course, part));
     }
 
-    private void reply(Inquiry inquiry, Answer answer, List<Hash> claims) {
+    private void reply(OpenAsk inquiry, Answer answer, List<Hash> claims) {
         Answer shown = answer.calibrated(desk.calibration().of(answer.confidence()));
         answered.add(answer, shown, inquiry.course(), claims, inquiry.model());
         countTraces();
@@ -604,7 +578,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         traces = held;
     }
 
-    private long micros(Inquiry inquiry) {
+    private long micros(OpenAsk inquiry) {
         return (world.nanoTime() - inquiry.startedNanos()) / 1000;
     }
 }

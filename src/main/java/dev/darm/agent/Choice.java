@@ -18,8 +18,8 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
 
     /** @param caution how likely an answer must be right, 0 to 1 */
     static Choice of(String question, Found.Context found, LocalDate today, double caution) {
-        TimeOfQuestion timely =
-                Upcoming.of(TimeOfQuestion.of(question, found, today), today).ofTheLastMeeting(today);
+        TimeOfQuestion timely = YesOrNoCells.withoutTheOpposite(
+                Upcoming.of(TimeOfQuestion.of(question, found, today), today).ofTheLastMeeting(today));
         return new Choice(found, timely, Extraction.of(timely.question(), timely.found(), caution));
     }
 

@@ -36,6 +36,28 @@ final class MixUps {
             Pattern.compile("(?i)^(?!how (?:do|can|should)|who ).*?\\b(?:i|my) (.++)");
     private static final Pattern FULL_NAME = Pattern.compile("(?<=[\\p{Ll}?] )(\\p{Lu}\\p{Ll}++) (\\p{Lu}\\p{Ll}++)");
 
+    private static final Pattern OF_A_RELATIVE = Pattern.compile(
+            "(?<speaker>[^:]{1,40}): (?:[^.!?]{1,20}[.!?] )?[Mm]y (?:little |big |older |younger )?(?<who>\\p{Ll}++) (?<what>.++)");
+    private static final Pattern OF_ONESELF = Pattern.compile("(?i)\\b(?:i|me|we|us|too|also)\\b");
+    private static final Pattern SUBJECT =
+            Pattern.compile("\\b(?:[Dd]oes|[Dd]id) (?<name>\\p{Lu}\\p{L}++)(?: \\p{Lu}\\p{L}++)? (?<verb>\\p{Ll}++)");
+
+    private static final Pattern WHICH_VERSION = Pattern.compile(
+            "(?i)(?:which|what)(?: is the)? version of (\\p{L}++)(?: (?:do|are) (?:we|i) (?:run|running|use|using|have)| is (?:installed|running))?\\W*");
+
+    /** With the name before it, where that follows a word by which it is another program. */
+    private static final Pattern VERSION = Pattern.compile(
+            "(?:\\b(?:needs|requires|uses|from|with|on) (?!Version\\b)(\\p{Lu}[\\p{L}.]*+) )?v?\\d++(?:\\.\\d++)*+");
+
+    private static final Pattern WHERE_ONE_STAYS = Pattern.compile("(?i)where does [\\p{L} ]{2,40} (?:work|live)\\W*");
+    private static final Pattern MET_ONCE = Pattern.compile(
+            "(?:[^:]{1,80}: )?(?:(?:I|We) )?(?i:(?:had )?(?:lunch|dinner|coffee|breakfast|drinks) with|met|saw|ran into) ");
+    private static final Pattern OF_STAYING = Pattern.compile(
+            "(?i)\\b(?:work|liv|job|employ|office|colleague|home|flat|house|apartment|from\\b|of\\b|her\\b|his\\b|who\\b|she\\b|he\\b)");
+    private static final Pattern WHO_HAS = Pattern.compile("(?i)who has (?:the|my|our) ");
+    private static final Pattern HAD_ONCE = Pattern.compile(
+            "(?:[^:]{1,80}: )?[\\p{L} ]{2,40} (?:had [^,;]{1,60} (?:last (?:year|month|\\p{L}+er|spring|autumn)|until [^,;]{1,30}|in \\d{4}|before)|used to have [^,;]{1,60})\\.?");
+
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
 
@@ -55,6 +77,9 @@ final class MixUps {
         String text = candidate.claim().text();
         List<String> said = words(text);
         return isOfARelative(text)
+                || isOfTheSpeakersRelative(text)
+                || hasOnlyOtherVersions(text)
+                || tellsOfAnotherTime(text)
                 || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
@@ -81,6 +106,41 @@ final class MixUps {
                 .dropWhile(word -> AUXILIARIES.contains(word) || person(word).isPresent())
                 .findFirst();
         return told.isPresent() && wanted.isPresent() && areAlike(told.get(), wanted.get());
+    }
+
+    /** "Mila: My cousin lives in Porto" does not say where Mila lives, unless she says something of herself too. */
+    private boolean isOfTheSpeakersRelative(String claim) {
+        Matcher said = OF_A_RELATIVE.matcher(claim);
+        if (!said.matches() || OF_ONESELF.matcher(claim).find()) return false;
+        List<String> speaker = words(said.group("speaker"));
+        Matcher subject = SUBJECT.matcher(question);
+        return Relatives.named(said.group("who")).isPresent()
+                && asked.stream().allMatch(word -> Relatives.named(word).isEmpty())
+                && subject.find()
+                && speaker.contains(subject.group("name").toLowerCase(Locale.ROOT))
+                && Terms.english(said.group("what")).containsAll(Terms.english(subject.group("verb")));
+    }
+
+    /** "Nextcloud needs PHP 8.2" has a version, but none of Nextcloud. */
+    private boolean hasOnlyOtherVersions(String claim) {
+        Matcher wanted = WHICH_VERSION.matcher(question);
+        if (!wanted.matches()) return false;
+        String program = wanted.group(1).toLowerCase(Locale.ROOT);
+        List<MatchResult> versions = VERSION.matcher(claim).results().toList();
+        return !versions.isEmpty()
+                && versions.stream()
+                        .allMatch(one -> one.group(1) != null
+                                && !one.group(1).toLowerCase(Locale.ROOT).contains(program))
+                && words(claim.substring(0, versions.getFirst().start())).contains(program);
+    }
+
+    /** Where I had lunch with Petra is not where she works, and who had the drill last year need not have it. */
+    private boolean tellsOfAnotherTime(String claim) {
+        return WHERE_ONE_STAYS.matcher(question).matches()
+                        && MET_ONCE.matcher(claim).lookingAt()
+                        && !OF_STAYING.matcher(claim).find()
+                || WHO_HAS.matcher(question).lookingAt()
+                        && HAD_ONCE.matcher(claim).matches();
     }
 
     /** A relative, or a customer: "my customer" is not I, though agents' words on customers are no words on relatives. */

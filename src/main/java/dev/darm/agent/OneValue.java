@@ -21,6 +21,14 @@ final class OneValue {
             "(?i)(?<!\\p{L})(?:no longer|any ?more|instead|moved|changed|switched|replaced|renamed|updated|(?:postponed|rescheduled) (?:to|until)|(?:raised|lowered|increased|reduced) (?:to|from)"
                     + "|nicht mehr|umgezogen|geändert|ya no)(?!\\p{L})");
 
+    /** An amount that has gone to another, or what takes place each week to another day. */
+    private static final Pattern GONE_TO = Pattern.compile(
+            "(?<thing>[\\p{L} '-]{1,60}?) (?:has |have |will )?"
+                    + "(?:(?:grown|grew|risen|rose|fallen|fell|dropped|shrunk|shrank|(?:gone|went) (?:up|down)) to \\p{Sc}?\\d|move[sd]? to \\p{Lu}\\p{Ll}++(?<=days))");
+
+    private static final Pattern NOT_SO =
+            Pattern.compile("(?i)\\b(?:if|unless|when|not|never|may|might|could|would|should)\\b");
+
     /** Words by which it says that something is new, which of a thing with many values may be one more. */
     private static final Pattern NEW = Pattern.compile(
             "(?i)(?<!\\p{L})(?:now|as of|since|new|jetzt|nun|neuerdings|seit|ahora|desde|désormais|maintenant|depuis)(?!\\p{L})");
@@ -145,7 +153,16 @@ final class OneValue {
     /** @param later the sentence that was said later; both speak of the same */
     static boolean replaces(String later, String earlier) {
         return Ending.nameTwoHolders(later, earlier)
+                || goesOnFrom(later, earlier)
                 || replacesPlainly(Change.unlabelled(later), Change.unlabelled(earlier));
+    }
+
+    /** "Membership has grown to 65" does from "We have 40 members", and "Youth membership …" does not: {@code earlier} must have each word for what has changed. */
+    static boolean goesOnFrom(String later, String earlier) {
+        Matcher gone = GONE_TO.matcher(later);
+        if (!gone.lookingAt() || NOT_SO.matcher(gone.group("thing")).find()) return false;
+        List<String> thing = Terms.informative(gone.group("thing").replace("embership", "embers"));
+        return !thing.isEmpty() && Terms.english(earlier).containsAll(thing);
     }
 
     private static boolean replacesPlainly(String later, String earlier) {

@@ -31,6 +31,12 @@ final class Reversal {
     private static final Pattern WHOSE =
             Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
 
+    /** "I" and "me" are no names, and "Ivo owes me" has no preposition. */
+    private static final Pattern OWED_BY_ME = Pattern.compile("(?i)\\b(?:i|we) (?:still )?owed?\\b");
+
+    private static final Pattern OWED_TO_ME =
+            Pattern.compile("(?i)\\bowe[sd]? (?:to )?(?:me|us)\\b|\\b(?:am i|are we|i am|we are) (?:still )?owed\\b");
+
     /** In words. */
     private static final int LONGEST_SUBJECT = 3;
 
@@ -38,6 +44,8 @@ final class Reversal {
 
     /** Whether {@code claim} has those of {@code question} in each other's places. */
     static boolean is(String question, String claim) {
+        if (OWED_BY_ME.matcher(question).find()) return onlyOf(OWED_TO_ME, OWED_BY_ME, claim);
+        if (OWED_TO_ME.matcher(question).find()) return onlyOf(OWED_BY_ME, OWED_TO_ME, claim);
         List<String> said = lowerCaseWords(claim);
         Matcher does = DOES.matcher(question);
         if (does.matches()) return isObject(bare(lowerCaseWords(does.group(1))), said, claim);
@@ -51,6 +59,10 @@ final class Reversal {
         Matcher who = WHO_DOES.matcher(question);
         return who.matches()
                 && isSubject(lowerCaseWords(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
+    }
+
+    private static boolean onlyOf(Pattern way, Pattern other, String claim) {
+        return way.matcher(claim).find() && !other.matcher(claim).find();
     }
 
     /**

@@ -297,6 +297,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         if (Change.outdates(best.claim().text(), other.claim().text())
                 || Change.outdates(other.claim().text(), best.claim().text())) return true;
         if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING) return false;
+        if (OneValue.goesOnFrom(best.claim().text(), other.claim().text())
+                || OneValue.goesOnFrom(other.claim().text(), best.claim().text())) return true;
         Set<String> both = new HashSet<>(one);
         both.retainAll(two);
         return both.size() < Math.min(one.size(), two.size())

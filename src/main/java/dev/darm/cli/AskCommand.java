@@ -116,8 +116,16 @@ final class AskCommand implements Callable<Integer> {
                 past.words().ifPresent(out::println);
                 if (answer.has("understood"))
                     out.println("Understood as: " + answer.path("understood").asText());
-                print(answer, out);
-                if (answer.path("abstained").asBoolean()) narrowed().ifPresent(out::println);
+                boolean abstained = answer.path("abstained").asBoolean();
+                Optional<String> unknown = source.filter(one -> abstained && isUnknown(one));
+                // what memory holds is not known then
+                if (unknown.isPresent())
+                    out.println("No answer: No document's name begins with '" + unknown.get()
+                            + "', so nothing was searched. They are named by their whole paths, as answers show them.");
+                else {
+                    print(answer, out);
+                    if (abstained) narrowed().ifPresent(out::println);
+                }
             }
             return ExitCode.OK.code();
         } catch (Failure e) {
@@ -129,12 +137,14 @@ final class AskCommand implements Callable<Integer> {
         }
     }
 
+    private boolean isUnknown(String name) {
+        return !name.startsWith(AgentSource.SCHEME)
+                && FedInput.isUnknown(FedInput.source(name, target.api()), target.api());
+    }
+
     /** Says that not all of memory was searched. */
     private Optional<String> narrowed() {
-        return source.map(one -> !one.startsWith(AgentSource.SCHEME)
-                                && FedInput.isUnknown(FedInput.source(one, target.api()), target.api())
-                        ? "No document's name begins with '" + one + "', so nothing was searched."
-                        : "Only " + one + " was searched.")
+        return source.map(one -> "Only " + one + " was searched.")
                 .or(() -> project.map(one -> "Only what was told for the project " + one + " was searched."));
     }
 
@@ -156,7 +166,9 @@ final class AskCommand implements Callable<Integer> {
                         + (reason.endsWith("has the words of the question.") ? " `./darm recall` shows where." : ""));
             else
                 out.println("Not sure. "
-                        + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + " These come nearest:").strip());
+                        + (reason.replaceFirst("^Not sure[^.]*\\.? ?", "") + (reason.endsWith("”") ? "\n" : " ")
+                                        + "These come nearest:")
+                                .strip());
             for (JsonNode near : nearest) side(near, "  ", out);
             surroundings(answer, "The first of them in its source:", out);
             if (answer.has("unvalidated"))

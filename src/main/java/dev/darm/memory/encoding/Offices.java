@@ -32,8 +32,9 @@ final class Offices {
 
     private static final String HAS = " (?:has |have )?(?:now |just )?";
 
-    private static final List<Pattern> HOLDS =
-            all(PLACE + ROLE + BODY + "(?: is|:) " + NAME + "\\W*", NAME + " is (?=the |our )" + ROLE + BODY + "\\W*");
+    private static final List<Pattern> HOLDS = all(
+            PLACE + ROLE + BODY + "(?: is(?: currently)?|:) " + NAME + "\\W*",
+            NAME + " is (?:currently )?(?=the |our )" + ROLE + BODY + "\\W*");
 
     private static final Pattern LEAVES = Pattern.compile(NAME + "(?:" + HAS
             + "(?:(?:stepped|steps|stood|stands) down|resigned|resigns|retired|retires|quit) as| is no longer) " + ROLE

@@ -25,10 +25,7 @@ import java.util.stream.Collectors;
  * @param days in their order, a week at most; none for the open tasks
  * @param past whether it looks back on them ({@link Diary})
  */
-public record AgendaQuery(List<LocalDate> days, boolean past) {
-
-    /** So many claims are looked at for one list. */
-    public static final int MOST_FOUND = 500;
+public record AgendaQuery(List<LocalDate> days, boolean past) implements Survey {
 
     private static final String TASK = "task";
     private static final String LEFT_TO_DO = "What is left to do?";
@@ -193,7 +190,8 @@ public record AgendaQuery(List<LocalDate> days, boolean past) {
         return keys;
     }
 
-    /** A text that means this list on any day. A search for it finds what belongs on it, beside other things. */
+    /** A text that means this list on any day. */
+    @Override
     public String question() {
         if (days.isEmpty()) return LEFT_TO_DO;
         return (past ? HAPPENED : "What is on ") + days.getFirst() + (days.size() == 1 ? "" : " to " + days.getLast())

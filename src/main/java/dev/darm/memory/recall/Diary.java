@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What notes tell of days gone by, for an {@link AgendaQuery} that looks back: "What did I do on Monday?", "What happened last week?". In English. */
+/** The notes of days gone by, for an {@link AgendaQuery} that looks back: "What did I do on Monday?", "What happened last week?". In English. */
 final class Diary {
 
     private static final String WRITTEN = "written ";

@@ -152,7 +152,7 @@ public final class LexicalIndex implements AutoCloseable {
      * The result of a search.
      *
      * @param ranked best first; of equal scores, the lower key first
-     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, {@link NearbyLines}, and what may stand on an {@link AgendaQuery}
+     * @param beside the messages of a chat before and behind the best ones, as far as they are not ranked themselves, the entries of manuals for a term, {@link NearbyLines}, and what may decide a {@link Survey}
      * @param weights how much each term tells: the idf of BM25, 0 and above; highest for a term that no memory has
      * @param meant for a term that no memory has, the one that it is most likely a slip of the pen for, where there is one
      * @param having how many memories have each term that was looked for
@@ -205,6 +205,7 @@ public final class LexicalIndex implements AutoCloseable {
                 .ifPresent(thing -> document.add(new StringField(CHANGES, thing, Field.Store.NO)));
         MinutesIndex.add(document, heading, uri);
         NearbyLines.add(document, uri, line);
+        SurveyIndex.add(document, claim, heading, uri);
         NarrowSearch.mark(document, claim, said);
         List<String> leads = Lead.of(uri, heading, line);
         for (String name : leads) document.add(new StringField(LEAD, name, Field.Store.NO));
@@ -278,6 +279,8 @@ public final class LexicalIndex implements AutoCloseable {
             if (terms.size() <= ManualEntry.MOST_TERMS) beside.addAll(entries(searcher, query, terms));
             beside.addAll(leads(searcher, having.keySet(), among));
             beside.addAll(listed(searcher, question, among));
+            for (ScoreDoc one : SurveyIndex.of(searcher, question, any -> within(any, among)))
+                beside.add(key(reader, one.doc));
             for (ScoreDoc near : NearbyLines.of(searcher, question, hits)) beside.add(key(reader, near.doc));
             if (order.narrow())
                 for (ScoreDoc end : NarrowSearch.endings(searcher, question)) beside.add(key(reader, end.doc));
@@ -326,13 +329,13 @@ public final class LexicalIndex implements AutoCloseable {
         if (agenda.isEmpty()) return List.of();
         Query any = new TermInSetQuery(
                 AGENDA, agenda.get().keys().stream().map(BytesRef::new).toList());
-        TopDocs items = searcher.search(within(any, among), AgendaQuery.MOST_FOUND);
+        TopDocs items = searcher.search(within(any, among), Survey.MOST_FOUND);
         List<BytesRef> things = new ArrayList<>();
         for (ScoreDoc item : items.scoreDocs)
             value(searcher.getIndexReader(), item.doc, THING_OF).ifPresent(thing -> things.add(new BytesRef(thing)));
         List<MemoryKey> keys = keys(searcher, items);
-        keys.addAll(keys(
-                searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), AgendaQuery.MOST_FOUND)));
+        keys.addAll(
+                keys(searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), Survey.MOST_FOUND)));
         return keys;
     }
 

@@ -1,0 +1,22 @@
+package dev.darm.memory.recall;
+
+import java.time.LocalDate;
+import java.util.Optional;
+
+/** A question that all claims of a kind answer together, and not the one that is most like it: a list, the row with the highest number, the latest release. */
+public sealed interface Survey permits AgendaQuery, Superlative, LatestRelease {
+
+    /** So many claims are looked at for one. */
+    int MOST_FOUND = 500;
+
+    /** The one that {@code question} may be on the day {@code today}. */
+    static Optional<Survey> of(String question, LocalDate today) {
+        return AgendaQuery.of(question, today)
+                .<Survey>map(list -> list)
+                .or(() -> LatestRelease.askedBy(question))
+                .or(() -> Superlative.askedBy(question));
+    }
+
+    /** The text to search by. That search finds the claims of its kind, beside other things. */
+    String question();
+}

@@ -1,0 +1,75 @@
+package dev.darm.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.darm.memory.recall.Found;
+import java.io.IOException;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sentences with nearly all words of a question that are on another person, program, direction or time. */
+class NearMissesTest {
+
+    private static boolean isMixedUp(String question, String sentence) throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("note.md", sentence);
+            var found = (Found.Context) agent.memory.look(sentence);
+            return new MixUps(question, found.candidates())
+                    .has(found.candidates().getFirst());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        What do I owe Ivo?                     | Ivo owes me 40 euros.                               | true
+        Who owes me money?                     | I owe Ivo 40 euros.                                 | true
+        What do I owe Ivo?                     | I owe Ivo 9 euros, and he owes me a beer.           | false
+        Who owes me money?                     | Ivo owes me 40 euros.                               | false
+        Where does Mila live?                  | Mila: My cousin lives in Porto.                     | true
+        Where does Mila live?                  | Mila: My cousin lives in Porto, and so do I.        | false
+        Where does Mila's cousin live?         | Mila: My cousin lives in Porto.                     | false
+        Which version of Nextcloud do we run?  | Nextcloud runs on quartz and needs PHP 8.2.         | true
+        Which version of Nextcloud do we run?  | Nextcloud 28 runs on quartz and needs PHP 8.2.      | false
+        Which version of PHP do we run?        | Nextcloud runs on quartz and needs PHP 8.2.         | false
+        Where does Petra work?                 | I had lunch with Petra at the harbour.              | true
+        Where does Petra work?                 | I met Petra, who works at the harbour.              | false
+        Who has the drill?                     | Mila had the drill last year.                       | true
+        Who has the drill?                     | Mila had the drill last year, and still has it.     | false
+        """)
+    void theyAreToldFromAnswers(String question, String sentence, boolean mixedUp) throws IOException {
+        assertThat(isMixedUp(question, sentence)).isEqualTo(mixedUp);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        How many members do we have?   | We now have 40 members.               | Membership has grown to 65 members.       | true
+        How many members do we have?   | We now have 40 members.               | Youth membership has grown to 12 members. | false
+        When are the meetings?         | The meetings take place on Mondays.   | Meetings move to Thursdays.               | true
+        When are the meetings?         | The meetings take place on Mondays.   | If meetings move to Thursdays, Bo leaves. | false
+        Who is the treasurer?          | The treasurer is currently Ada Brandt. | Bo Jansen was elected treasurer.         | true
+        """)
+    void laterMinutesThatTellOfAChangeGoBeforeTheWordsOfOlderOnes(
+            String question, String older, String later, boolean changed) throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("other.md", "The ladder hangs behind the door.\n\nBeans are sown in May.");
+            agent.learn("minutes/2025-01-10.md", older);
+            agent.learn("minutes/2025-06-12.md", later);
+
+            Answer answer = agent.ask(question);
+
+            assertThat(answer.text().equals(later) && answer.before().isPresent())
+                    .isEqualTo(changed);
+        }
+    }
+
+    @Test
+    void workIsLookedForWhereItIsAllThatIsAsked() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("me.md", "I work at the harbour of Orrby.\n\nBeans are sown in May.");
+
+            assertThat(agent.ask("Where do I work?").text()).contains("harbour");
+        }
+    }
+}
