@@ -87,10 +87,6 @@ public record Question(
     private static final Pattern SHORTENED = Pattern.compile(
             "\\b(what|where|who|when|how|why)['\u2019]?(s|re)\\b(?!['\u2019])", Pattern.CASE_INSENSITIVE);
 
-    /** "Work" is no term, for "How does it work?" asks for none; but here it is all that is asked. */
-    private static final Pattern OWN_WORK =
-            Pattern.compile("(?i)\\b(?:do|did|am|are) (?:i|we) (?:\\p{L}++ ){0,2}?work(?:ing)?\\b");
-
     private static final Pattern CLOSING = Pattern.compile("[\\s.!?;:,]+$");
     private static final Pattern CODE = Pattern.compile("\\p{Lu}{2,5}");
     private static final Pattern EDGE = Pattern.compile("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{N}%]+$");
@@ -308,8 +304,7 @@ public record Question(
                         EverydayWords.of(language)
                                 .withoutIdle(ASKING_PHRASE.matcher(text).replaceAll(" ")),
                         language);
-        if (terms.isEmpty()) terms = Terms.informative(text, language);
-        return terms.isEmpty() && OWN_WORK.matcher(text).find() ? Terms.english("work") : terms;
+        return terms.isEmpty() ? Terms.informative(text, language) : terms;
     }
 
     /** {@code words} with the terms of each date in the place of those of its words. */
