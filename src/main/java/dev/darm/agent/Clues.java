@@ -13,6 +13,7 @@ import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.ManualEntry;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Superlative;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -231,7 +232,7 @@ final class Clues {
         return places.length == 1 ? OptionalInt.of(places[0]) : OptionalInt.empty();
     }
 
-    /** Whether a claim is on somebody else or another case than the question, or is a row without the cell that it asks for. */
+    /** Whether a claim is on somebody else or another case than the question, or is a row without the cell that it asks for, or any of those that it would have compared. */
     boolean isBesideThePoint(int place) {
         Candidate candidate = candidates.get(place);
         String text = candidate.claim().text();
@@ -245,6 +246,7 @@ final class Clues {
                 || fit.isOnTheOtherSide(text)
                 || hasAnotherSign(place)
                 || hasAnotherNumber(place)
+                || Superlative.isAnyRow(question.text(), text)
                 || EmptyCell.isAskedFor(question, candidate, candidates);
     }
 

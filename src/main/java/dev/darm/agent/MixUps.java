@@ -47,16 +47,16 @@ final class MixUps {
 
     /** With the name before it, where that follows a word by which it is another program. */
     private static final Pattern VERSION = Pattern.compile(
-            "(?:\\b(?:needs|requires|uses|from|with|on) (?!Version\\b)(\\p{Lu}[\\p{L}.]*+) )?v?\\d++(?:\\.\\d++)*+");
+            "(?:\\b(?:needs|requires|reads from) (?!Version\\b)(\\p{Lu}[\\p{L}.]*+) )?v?\\d++(?:\\.\\d++)*+");
 
     private static final Pattern WHERE_ONE_STAYS = Pattern.compile("(?i)where does [\\p{L} ]{2,40} (?:work|live)\\W*");
     private static final Pattern MET_ONCE = Pattern.compile(
             "(?:[^:]{1,80}: )?(?:(?:I|We) )?(?i:(?:had )?(?:lunch|dinner|coffee|breakfast|drinks) with|met|saw|ran into) ");
     private static final Pattern OF_STAYING = Pattern.compile(
-            "(?i)\\b(?:work|liv|job|employ|office|colleague|home|flat|house|apartment|from\\b|of\\b|her\\b|his\\b|who\\b|she\\b|he\\b)");
+            "(?i),|\\b(?:work|liv|job|now\\b|mov|employ|office|colleague|home|flat|house|apartment|from\\b|of\\b|her\\b|his\\b|who\\b|she\\b|he\\b)");
     private static final Pattern WHO_HAS = Pattern.compile("(?i)who has (?:the|my|our) ");
     private static final Pattern HAD_ONCE = Pattern.compile(
-            "(?:[^:]{1,80}: )?[\\p{L} ]{2,40} (?:had [^,;]{1,60} (?:last (?:year|month|\\p{L}+er|spring|autumn)|until [^,;]{1,30}|in \\d{4}|before)|used to have [^,;]{1,60})\\.?");
+            "(?:[^:]{1,80}: )?[\\p{L} ]{2,40} (?:(?<!has |have )had [^,;]{1,60} (?:last (?:year|month|\\p{L}+er|spring|autumn)|until [^,;]{1,30}|in \\d{4}|before)|used to have [^,;]{1,60})\\.?");
 
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;

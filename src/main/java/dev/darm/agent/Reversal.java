@@ -32,7 +32,8 @@ final class Reversal {
             Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
 
     /** "I" and "me" are no names, and "Ivo owes me" has no preposition. */
-    private static final Pattern OWED_BY_ME = Pattern.compile("(?i)\\b(?:i|we) (?:still )?owed?\\b");
+    private static final Pattern OWED_BY_ME =
+            Pattern.compile("(?i)(?<!\\b(?:am|are|was|were) )\\b(?:i|we) (?:still )?owed?\\b");
 
     private static final Pattern OWED_TO_ME =
             Pattern.compile("(?i)\\bowe[sd]? (?:to )?(?:me|us)\\b|\\b(?:am i|are we|i am|we are) (?:still )?owed\\b");

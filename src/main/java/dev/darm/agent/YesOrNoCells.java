@@ -5,7 +5,9 @@ import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
 import dev.darm.memory.recall.Row;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells the rows that say the opposite of what a question picks by: "Purge: No" has all words of "Which file system gets purged?". In English. */
@@ -15,15 +17,16 @@ final class YesOrNoCells {
     private static final Pattern PICKS =
             Pattern.compile("(?i)\\W*+(?:which |who |what (?!(?:is|are|was|were|does|do|did|about)\\b))");
 
-    private static final Pattern YES = Pattern.compile("(?i)(?:yes|true|[\u2713\u2714\u2705]\uFE0F?)\\.?");
-    private static final Pattern NO = Pattern.compile("(?i)(?:no|false|[\u2717\u2718\u274C]\uFE0F?)\\.?");
+    /** Ways to turn a question that are no terms. */
+    private static final Pattern TURNS = Pattern.compile("(?i)\\b(?:or|off|out|except|but|from)\\b");
 
     private YesOrNoCells() {}
 
     /** {@code asked} without such rows. */
     static TimeOfQuestion withoutTheOpposite(TimeOfQuestion asked) {
         Question question = asked.found().question(asked.question());
-        if (!PICKS.matcher(question.text()).lookingAt()) return asked;
+        if (!PICKS.matcher(question.text()).lookingAt()
+                || TURNS.matcher(question.text()).find()) return asked;
         List<Candidate> all = asked.found().candidates();
         List<Candidate> kept =
                 all.stream().filter(one -> !isOpposite(question, one)).toList();
@@ -32,30 +35,24 @@ final class YesOrNoCells {
                 : new TimeOfQuestion(asked.question(), asked.found().with(kept));
     }
 
-    private static boolean isOpposite(Question question, Candidate row) {
-        List<Row.Cell> named = Row.of(row.claim().text()).cells().stream()
-                .filter(cell -> YES.matcher(cell.value()).matches()
-                        || NO.matcher(cell.value()).matches())
-                .filter(cell -> !cell.terms().isEmpty() && question.terms().containsAll(cell.terms()))
+    private static boolean isOpposite(Question question, Candidate claim) {
+        Row row = Row.of(claim.claim().text());
+        List<Row.Cell> named = row.cells().stream()
+                .filter(cell -> (cell.saysYes() || cell.saysNo()) && cell.isNamedBy(question.terms()))
                 // "Not tested: Yes"
                 .filter(cell -> Collections.disjoint(Question.turning(cell.head()), Question.NEGATIONS))
                 .toList();
+        if (named.isEmpty() || !namesOnlyItsTable(question, claim, row)) return false;
         if (Collections.disjoint(question.turns(), Question.NEGATIONS))
-            return !question.text().contains(" or ")
-                    && named.stream().anyMatch(cell -> NO.matcher(cell.value()).matches());
+            return named.stream().anyMatch(Row.Cell::saysNo);
         // of several columns nobody knows which is denied
-        return named.size() == 1
-                && isDenied(question, named.getFirst())
-                && YES.matcher(named.getFirst().value()).matches();
+        return named.size() == 1 && named.getFirst().saysYes();
     }
 
-    /** Whether the denial stands before the name of the column: "Which has a backup but no quota?" wants the backup. */
-    private static boolean isDenied(Question question, Row.Cell cell) {
-        List<String> words = List.of(question.text().split(" ", -1));
-        int denial = 0;
-        while (denial < words.size() && Collections.disjoint(Question.turning(words.get(denial)), Question.NEGATIONS))
-            denial++;
-        String behind = String.join(" ", words.subList(denial, words.size())).split(" (?:and|but) ", 2)[0];
-        return Terms.english(behind).containsAll(cell.terms());
+    /** Any other word may name this very row, or turn the question as "exempt" does. */
+    private static boolean namesOnlyItsTable(Question question, Candidate claim, Row row) {
+        Set<String> terms = new HashSet<>(Terms.english(claim.heading()));
+        row.cells().forEach(cell -> terms.addAll(cell.terms()));
+        return terms.containsAll(question.terms());
     }
 }

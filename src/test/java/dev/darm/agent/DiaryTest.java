@@ -35,12 +35,15 @@ class DiaryTest {
                 - [x] Return the books to the library
                 - [ ] Repair the gutter of the barn
                 """);
-        agent.learn("daily/2025-11-03 Workshop.md", "I replaced the brake pads of the cargo bike.\n");
+        agent.learn(
+                "daily/2025-11-03 Workshop.md",
+                "I replaced the brake pads of the cargo bike.\n\nBooked the ferry for 5 November 2025.\n\nTomorrow I will paint the fence.\n");
         agent.learn("daily/2025-11-04-Garden work.md", "I repotted the fig tree.\n");
         agent.learn(
                 "log.md",
                 "# Log\n\n## 5 November 2025\n\nThe boiler was descaled.\n\n## 6 November 2025\n\nWe stacked the firewood.\n");
-        agent.learn("car.md", "# Car\n\nI changed the tyres on 4 November 2025.\n");
+        agent.learn(
+                "car.md", "# Car\n\nI changed the tyres on 4 November 2025. The permit expires on 5 November 2025.\n");
         agent.learn("talk.txt", """
                 [04.11.25, 09:15:02] Ivo: I mended the trailer.
                 [04.11.25, 09:16:40] Mila: Good, I need it for the hay.
@@ -58,7 +61,7 @@ class DiaryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         2 November 2025 | beans
-        3 November 2025 | brake pads/scythe/hinges/books
+        3 November 2025 | brake pads/ferry/scythe/hinges/books
         4 November 2025 | tyres/fig tree
         5 November 2025 | boiler
         """)

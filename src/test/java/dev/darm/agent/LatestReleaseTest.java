@@ -8,6 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** "The latest version" is looked up in a changelog, where no sentence says so of itself. */
@@ -70,6 +71,34 @@ class LatestReleaseTest {
         assertThat(agent.ask("What is the latest version?").reason()).doesNotContain(LOOKED_UP);
         assertThat(agent.ask("What is the latest version of Inkwell?").reason()).startsWith("7.0 ");
         assertThat(agent.ask("What is the latest version of Node?").reason()).doesNotContain(LOOKED_UP);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        v1.1.1w             | v1.1.1             | 1.1.1w
+        2.0.0               | 1.9.0 (2025-01-01) | 2.0.0
+        v3 Aurora           | v2.5               | 3
+        v3.0.0 (unreleased) | v2.0.0             | 2.0.0
+        """)
+    void headingsOfOtherFormsCountAndOneThatIsToComeDoesNot(String top, String below, String latest)
+            throws IOException {
+        agent.learn(
+                "inkwell/NEWS.md",
+                "## %s\n\n- Added a ruler to the page.\n\n## %s\n\n- Removed the old importer.\n"
+                        .formatted(top, below));
+
+        assertThat(agent.ask("What is the latest version of Inkwell?").reason()).startsWith(latest + " " + LOOKED_UP);
+    }
+
+    @Test
+    void aFolderFurtherUpOrWithMoreWordsNamesNoProgramAndASentenceThatSaysItGoesFirst() throws IOException {
+        agent.learn("python/inkwell-plugin/CHANGES.md", "# Changes\n\n## v7.0\n\n- Removed the old importer.\n");
+        agent.learn("notes.md", "The latest version of Quillbase is 3.1.");
+
+        assertThat(agent.ask("What is the latest version of Python?").reason()).doesNotContain(LOOKED_UP);
+        assertThat(agent.ask("What is the latest version of Inkwell?").reason()).doesNotContain(LOOKED_UP);
+        assertThat(agent.ask("What is the latest version of Quillbase?").text()).contains("3.1");
+        assertThat(agent.ask("What is the latest release: ").reason()).doesNotContain(LOOKED_UP);
     }
 
     @Test

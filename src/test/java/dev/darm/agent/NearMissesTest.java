@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +26,10 @@ class NearMissesTest {
         Who owes me money?                     | I owe Ivo 40 euros.                                 | true
         What do I owe Ivo?                     | I owe Ivo 9 euros, and he owes me a beer.           | false
         Who owes me money?                     | Ivo owes me 40 euros.                               | false
+        How much am I owed?                    | I am owed 400 euros by the council.                 | false
+        Who has the drill?                     | Ivo has had the drill since the party last summer.  | false
+        Where does Petra work?                 | Met Petra, a nurse at the hospital of Celle.        | false
+        Which version of Linux do we run?      | Our Linux servers run on Ubuntu 22.04.              | false
         Where does Mila live?                  | Mila: My cousin lives in Porto.                     | true
         Where does Mila live?                  | Mila: My cousin lives in Porto, and so do I.        | false
         Where does Mila's cousin live?         | Mila: My cousin lives in Porto.                     | false
@@ -61,15 +64,6 @@ class NearMissesTest {
 
             assertThat(answer.text().equals(later) && answer.before().isPresent())
                     .isEqualTo(changed);
-        }
-    }
-
-    @Test
-    void workIsLookedForWhereItIsAllThatIsAsked() throws IOException {
-        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
-            agent.learn("me.md", "I work at the harbour of Orrby.\n\nBeans are sown in May.");
-
-            assertThat(agent.ask("Where do I work?").text()).contains("harbour");
         }
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,60 @@ class SuperlativeTest {
         }
     }
 
+    /** The first column has the rows of a table in CSV, with a stroke between them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Dish,Price,Vegan/Sausage,4,No/Soup,6,Yes/Curry,9,Yes       | What is the cheapest vegan dish?     | Soup
+        Name,Tool ID,Weight/Awl,90,50 g/Anvil,12,40 kg             | What is the heaviest tool?           | Anvil
+        Room,Area/310,12/101,45                                    | What is the largest room?            | 101
+        Title,Pages/Dune: Messiah,900/Emma,474/Ulysses,730         | Which title has the most pages?      | Dune
+        Plan,Price,Features/Basic,5,Some/Gold,20,All               | Which plan is the most expensive?    | Gold
+        Post,Cost/Rent,700/Food,300/Monthly total,1000             | What costs the most?                 | Rent
+        Server,Response time/basalt,15 ms/quartz,2 s               | Which server has the fastest response time? |
+        Name,Birth year/Ada,1950/Bo,1990                           | Who is the oldest by birth year?     |
+        Customer,Order/Ada,1001/Bo,1002                            | Which customer has the most orders?  |
+        Town,Area code/Celle,5141/Gotha,3621                       | What is the largest town?            |
+        Part,Unit price,Total price/Gear,36,72/Rod,5,/Nut,2,       | Which part is the most expensive?    |
+        Trip,Price,Currency/Kyoto,9000,JPY/Rome,900,EUR            | Which trip is the most expensive?    |
+        Player,Goals/Ada,3/Bo,2/Bo,1/Bo,1                          | Which player has the most goals?     |
+        Post,Amount/Rent,-900/Tea,-4.50                            | Which post has the largest amount?   |
+        Car,Colour,Price/Polo,dark red,4/Fiat,red,5/Saab,red,9     | What is the cheapest red car?        |
+        """)
+    void aColumnOrRowThatOnlyLooksRightDoesNotDecide(String table, String question, @Nullable String winner)
+            throws IOException {
+        try (AgentWithNotes shop = new AgentWithNotes(Optional.empty())) {
+            shop.learn("list.csv", table.replace('/', '\n') + "\n");
+
+            Answer answer = shop.ask(question);
+
+            assertThat(answer.reason().startsWith(COMPARED)).isEqualTo(winner != null);
+            if (winner != null) assertThat(answer.text()).contains(winner);
+        }
+    }
+
+    @Test
+    void aSecondTableOfTheDocumentLeavesNoWinnerAndNoRowAtRandom() throws IOException {
+        try (AgentWithNotes shop = new AgentWithNotes(Optional.empty())) {
+            shop.learn("shop.md", """
+                    # Laptops
+
+                    | Model | Price |
+                    |---|---|
+                    | Heron | 900 |
+                    | Wren | 600 |
+
+                    ## Chargers
+
+                    | Model | Price |
+                    |---|---|
+                    | Spark | 30 |
+                    """);
+
+            assertThat(shop.ask("Which laptop has the lowest price?").abstained())
+                    .isTrue();
+        }
+    }
+
     @Test
     void allRowsOfALongTableCountButNotThoseOfTwoDocuments() throws IOException {
         try (AgentWithNotes yard = new AgentWithNotes(Optional.empty())) {
@@ -160,5 +215,7 @@ class SuperlativeTest {
     @Test
     void aQuestionOnOneRowGetsItsNo() throws IOException {
         assertThat(agent.ask("Is /home purged?").text()).contains("/home");
+        Answer named = agent.ask("What backup does /scratch have?");
+        assertThat(named.text() + named.nearest()).contains("/scratch");
     }
 }

@@ -1,7 +1,6 @@
 package dev.darm.memory.recall;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -72,6 +71,6 @@ record CellNumber(double value, String unit) {
         String written = ((before == null ? "" : before) + (behind == null ? "" : behind)).strip();
         String one =
                 written.length() > 3 && written.endsWith("s") ? written.substring(0, written.length() - 1) : written;
-        return UNITS.getOrDefault(one, new CellNumber(1, one.toLowerCase(Locale.ROOT)));
+        return UNITS.getOrDefault(one, new CellNumber(1, one));
     }
 }

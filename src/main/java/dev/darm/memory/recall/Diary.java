@@ -1,6 +1,7 @@
 package dev.darm.memory.recall;
 
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.Change;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
@@ -19,9 +20,18 @@ final class Diary {
     /** The words before the days. */
     private static final Pattern ASKS = Pattern.compile(
             "(?:what(?: else)? (?:did " + WE
-                    + " (?:do|get done|work on|note(?: down)?|write(?: down)?)|have " + WE
+                    + " (?:do|get done|accomplish|work on|note(?: down)?|write(?: down)?)|have " + WE
                     + " (?:done|worked on)|(?:was i|were we) (?:doing|working on)|(?:has )?happened|was (?:done|going on))"
                     + "|(?:what (?:is|was) in|what are|show(?: me)?) (?:my|our|the) (?:notes?|diary|journal) (?:of|from|for))(?: on)? ");
+
+    /** A verb in the past, or an event of a calendar. */
+    private static final Pattern DONE = Pattern.compile(
+            "(?i)^(?!.*\\b(?:will|is|are|cancell?ed)\\b).*?(?:\\bEvent: |\\b(?:\\p{L}{2,}[^e\\W]ed|was|were|had|did|went|came|got|met|saw|paid|bought|sold|sent|made|took|wrote|built|ran)\\b)");
+
+    /** Before a day that is not that of the deed: "Booked the flight for 12 December". */
+    private static final Pattern FOR_A_DAY = Pattern.compile(
+            "(?i)\\b(?:for|dated|due|until|by|to|of|from) (?:the |next )?(?:\\d{4}-|\\d\\d?(?:st|nd|rd|th)? (?:of )?(?:"
+                    + Change.MONTHS + ")|tomorrow|" + Change.DAYS + ")");
 
     private static final Pattern WEEKDAY = Pattern.compile("(last |this )?(mon|tues|wednes|thurs|fri|satur|sun)day");
     private static final Pattern DAYS_AGO = Pattern.compile("(\\d{1,3}|two|three|four|five|six) days ago");
@@ -92,12 +102,17 @@ final class Diary {
      * of a chat are mostly those of others.
      */
     static Optional<LocalDate> dayOf(Candidate claim, Occasion named, List<LocalDate> days) {
-        if (OpenTasks.isTask(claim.claim().text(), claim.heading())) return Optional.empty();
-        if (named.hasDates()) return days.stream().filter(named::isOn).findFirst();
-        return claim.said()
+        String text = claim.claim().text();
+        if (OpenTasks.isTask(text, claim.heading())) return Optional.empty();
+        Optional<LocalDate> written = claim.said()
                 .filter(said -> !said.toTheMinute() || claim.told())
                 .map(SaidAt::day)
-                .flatMap(Occasion::day)
-                .filter(days::contains);
+                .flatMap(Occasion::day);
+        if (!named.hasDates()) return written.filter(days::contains);
+        if (!DONE.matcher(text).find()) return Optional.empty();
+        if (FOR_A_DAY.matcher(text).find()) return written.filter(days::contains);
+        return days.stream()
+                .filter(day -> named.isOn(day) && written.filter(day::isAfter).isEmpty())
+                .findFirst();
     }
 }

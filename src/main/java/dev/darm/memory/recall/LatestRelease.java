@@ -1,22 +1,18 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Language;
-import dev.darm.memory.encoding.Literals;
-import dev.darm.memory.encoding.ReleaseNotes;
-import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A question for the release with the highest version in a changelog: "What is the latest version of Quillbase?", "What changed in the last release?". In English.
@@ -25,40 +21,26 @@ import java.util.regex.Pattern;
  */
 public record LatestRelease(String program) implements Survey {
 
-    private static final String PLAIN = "What is the latest release";
+    private static final String PLAIN = "What is the latest release: ";
     private static final int LONGEST_QUESTION = 120;
 
+    private static final String LATEST = "(?:latest|last|newest|current|most recent)";
+
     private static final Pattern ASKS = Pattern.compile(
-            "(?:(?:what|which) (?:is|was)|when (?:is|was)|what (?:has )?changed in|what (?:is|was) (?:new|added|changed|fixed) in)"
-                    + " the (?:latest|last|newest|most recent) (?:(?<first>\\S+) )??(?:version|release)(?: of (?<of>\\S+(?: \\S+){0,2}?))?(?: released| published)?");
+            "(?:(?:(?:what|which|when) (?:is|was)|what (?:(?:has )?changed|(?:is|was) (?:new|added|changed|fixed)|are the changes) in) the )?"
+                    + LATEST
+                    + " (?:(?<first>\\S+) )??(?:version|release)(?: of (?<of>\\S+(?: \\S+){0,2}?))?(?: released| published)?"
+                    + "|which (?:version|release)(?: of (?<which>\\S+))? is the " + LATEST);
 
-    /** A manual has sections on versions too. */
-    private static final Literals OF_A_CHANGELOG = Literals.of("change", "release", "news", "history");
+    private static final Pattern SAYS_IT =
+            Pattern.compile("(?i)\\b" + LATEST + " (?:\\S++ )?(?:version|release)\\b.{0,60}\\d");
 
-    private static final Pattern PART = Pattern.compile("(\\d{1,9})|\\p{L}++|~");
+    /** All that a changelog's names have beside that of its program. */
+    private static final Pattern OF_RELEASES = Pattern.compile(
+            "(?i)(?<!\\p{L})(?:change.?log|changes|release.?notes|releases?|news|history|version|debian|v(?=\\d))(?!\\p{L})|\\.\\p{L}{2,4}$|(?<![\\p{L}\\d])\\d.*");
 
-    /** A release, as a claim below it knows it. */
-    record Release(String document, String version) {
-
-        /** Empty unless {@code heading} is that of a release in a changelog. */
-        static Optional<Release> of(String heading, String uri) {
-            if (heading.indexOf('.') < 0) return Optional.empty();
-            String name = uri.substring(uri.lastIndexOf('/') + 1);
-            if (!OF_A_CHANGELOG.in(name) && !OF_A_CHANGELOG.in(Headings.outermost(heading))) return Optional.empty();
-            return ReleaseNotes.version(heading).map(version -> new Release(Document.whole(uri), version));
-        }
-
-        /** A text by which higher versions sort behind lower ones: 2.10 behind 2.9, and 3.0 behind 3.0-rc1. */
-        String order() {
-            StringBuilder order = new StringBuilder();
-            for (Matcher part = PART.matcher(version.contains(":") ? version : "0:" + version); part.find(); )
-                order.append(
-                        part.group(1) == null
-                                ? "a" + part.group()
-                                : String.format(Locale.ROOT, "n%09d", Integer.parseInt(part.group(1))));
-            return order.append('e').toString();
-        }
-    }
+    /** Folders that say nothing of whose changelog lies in them. */
+    private static final Set<String> OF_ANY = Set.of("doc", "docs", "debian", "src");
 
     /**
      * The claims of the latest release.
@@ -72,36 +54,48 @@ public record LatestRelease(String program) implements Survey {
         Matcher asks = ASKS.matcher(Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT));
         if (!asks.matches()) return Optional.empty();
         List<String> words = new ArrayList<>();
-        for (String group : List.of("first", "of")) if (asks.group(group) != null) words.add(asks.group(group));
+        for (String group : List.of("first", "of", "which"))
+            if (asks.group(group) != null) words.add(asks.group(group));
         return Optional.of(new LatestRelease(String.join(" ", words)));
     }
 
     /** That of which {@code text} is the {@link #question}. */
-    static Optional<LatestRelease> named(String text) {
-        return text.startsWith(PLAIN + ": ")
-                ? Optional.of(new LatestRelease(text.substring(PLAIN.length() + 2, text.length() - 1)))
+    static Optional<LatestRelease> ofQuestion(String text) {
+        return text.startsWith(PLAIN) && text.endsWith("?")
+                ? Optional.of(new LatestRelease(text.substring(PLAIN.length(), text.length() - 1)))
                 : Optional.empty();
     }
 
     @Override
     public String question() {
-        return PLAIN + ": " + program + "?";
+        return PLAIN + program + "?";
     }
 
-    /** The release of a claim, where its headings or the path of its file name the program. */
+    /** The release of a claim, where its folder, its file or a heading has the name of the program. */
     Optional<Release> release(String heading, String uri) {
-        return Release.of(heading, uri).filter(_ -> {
-            Set<String> place = new HashSet<>(Terms.english(Headings.outermost(heading) + " " + uri.replace('/', ' ')));
-            place.addAll(Subject.terms(uri));
-            return place.containsAll(terms());
-        });
+        List<String> path = List.of(uri.split("/", -1)).reversed();
+        String folder = path.stream()
+                .skip(1)
+                .filter(name -> !OF_ANY.contains(name))
+                .findFirst()
+                .orElse("");
+        return Release.of(heading, uri)
+                .filter(release -> terms().isEmpty()
+                        || Stream.of(folder, path.getFirst(), Headings.outermost(heading), release.title())
+                                .anyMatch(this::isNamedBy));
+    }
+
+    /** "Grafana changelog" is that of Grafana, and "Grafana clock plugin" is not. */
+    private boolean isNamedBy(String name) {
+        List<String> words = Terms.informative(OF_RELEASES.matcher(name).replaceAll(" "), Language.ENGLISH);
+        return words.containsAll(terms()) && terms().containsAll(words);
     }
 
     List<String> terms() {
         return Terms.informative(program, Language.ENGLISH);
     }
 
-    /** Those among {@code found}; empty where there are none, or several changelogs may be meant. */
+    /** Those among {@code found}; empty where there are none, several changelogs may be meant, or a sentence has the answer in so many words. */
     public Optional<Notes> among(List<Candidate> found) {
         record Note(Candidate claim, Release release) {}
         List<Note> all = found.stream()
@@ -109,17 +103,24 @@ public record LatestRelease(String program) implements Survey {
                 .flatMap(one -> release(one.heading(), one.sources().getFirst().uri()).stream()
                         .map(release -> new Note(one, release)))
                 .toList();
-        if (all.stream().map(note -> note.release.document).distinct().count() != 1) return Optional.empty();
+        if (all.stream().map(note -> note.release.document()).distinct().count() != 1
+                || found.stream().anyMatch(this::saysIt)) return Optional.empty();
         return all.stream()
                 .map(Note::release)
                 .max(Comparator.comparing(Release::order))
                 .map(latest -> new Notes(
-                        latest.version,
+                        latest.version(),
                         all.stream()
                                 .filter(note -> note.release.equals(latest))
                                 .map(Note::claim)
                                 .sorted(Comparator.comparingInt(
                                         one -> one.sources().getFirst().line()))
                                 .toList()));
+    }
+
+    private boolean saysIt(Candidate one) {
+        return SAYS_IT.matcher(one.claim().text()).find()
+                && one.terms().containsAll(terms())
+                && Release.of(one.heading(), one.sources().getFirst().uri()).isEmpty();
     }
 }

@@ -1,32 +1,32 @@
 package dev.darm.memory.recall;
 
-import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Language;
-import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A question for the row of a table with the highest or the lowest number in a column: "Which state had the most hurricanes?", "What is the cheapest tool?". In English.
  *
  * @param text as asked
- * @param highest whether it asks for the highest number
- * @param measures the terms by which the column may be known; of these ways the first that a row has counts
- * @param terms the other terms of the question
+ * @param word the superlative, in lower case
+ * @param named the words by which the question names the column, in lower case; empty where it leaves that to the superlative
+ * @param implied the terms of the columns of which the superlative or its verb speaks by itself
+ * @param terms all that a row must have
  */
-public record Superlative(String text, boolean highest, List<List<String>> measures, List<String> terms)
+public record Superlative(String text, String word, String named, List<String> implied, List<String> terms)
         implements Survey {
 
     /** Before the question in a search for its rows. Its words are no terms. */
@@ -34,74 +34,42 @@ public record Superlative(String text, boolean highest, List<List<String>> measu
 
     private static final int LONGEST_QUESTION = 120;
 
-    /** By each word, whether it means the highest, and the columns that it may speak of by itself. */
-    private static final Map<String, String> WORDS = Map.ofEntries(
-            Map.entry("most", "+"),
-            Map.entry("greatest", "+"),
-            Map.entry("least", "-"),
-            Map.entry("fewest", "-"),
-            Map.entry("highest", "+ height elevation altitude"),
-            Map.entry("lowest", "- height elevation altitude"),
-            Map.entry("tallest", "+ height"),
-            Map.entry("largest", "+ size area capacity"),
-            Map.entry("biggest", "+ size area capacity"),
-            Map.entry("smallest", "- size area capacity"),
-            Map.entry("longest", "+ length duration"),
-            Map.entry("shortest", "- length duration"),
-            Map.entry("heaviest", "+ weight mass"),
-            Map.entry("lightest", "- weight mass"),
-            Map.entry("deepest", "+ depth"),
-            Map.entry("widest", "+ width"),
-            Map.entry("fastest", "+ speed"),
-            Map.entry("slowest", "- speed"),
-            Map.entry("oldest", "+ age"),
-            Map.entry("youngest", "- age"),
-            Map.entry("most expensive", "+ price cost fee"),
-            Map.entry("least expensive", "- price cost fee"),
-            Map.entry("cheapest", "- price cost fee"));
+    /**
+     * The meaning of a superlative.
+     *
+     * @param ofAny whether it goes with any column: the fastest time is not the highest
+     */
+    private record Sense(boolean highest, boolean ofAny, List<String> columns) {}
 
-    /** The same for a verb before "the most". */
-    private static final Map<String, String> VERBS = Map.of("cost", "price cost fee", "weigh", "weight mass");
+    /** Each line has the words for the highest and the lowest, and their columns; * stands for any. */
+    private static final Map<String, Sense> SENSES = senses("""
+            most, greatest | least, fewest | *
+            highest | lowest | * height elevation altitude
+            largest, biggest | smallest | * size area capacity
+            longest | shortest | * length duration
+            tallest | | height
+            heaviest | lightest | weight mass
+            deepest | shallowest | depth
+            widest | narrowest | width
+            fastest | slowest | speed
+            oldest | youngest | age
+            most expensive | least expensive, cheapest | price cost""");
+
+    /** The columns of a verb before "the most". */
+    private static final Map<String, String> VERBS = Map.of("cost", "price cost", "weigh", "weight mass");
 
     private static final Pattern ASKS = Pattern.compile(
-            "(?<before>(?:(?:in|on|at) )?(?:wh(?:ich|at|o|ere|en)|how (?:much|many))\\b.*?) (?:the |our |my )?"
-                    + "(?<word>(?:most|least) expensive|"
-                    + String.join("|", WORDS.keySet().stream().sorted().toList())
-                    + ")(?: (?:number|amount) of)?(?<next>(?: (?!(?:in|of|on|for|at|by|among|from|is|was|we|i|that)\\b)\\S++)*+)(?<rest>.*)");
+            "(?<before>(?:(?:in|on|at) )?(?:wh(?:ich|at|o|ere|en)|how (?:much|many)|show me|name)\\b.*?) (?:the |our |my )?"
+                    + "(?<word>" + String.join("|", new TreeSet<>(SENSES.keySet()).reversed())
+                    + ")(?: (?:number|amount) of)?(?<next>(?: (?!(?:in|of|on|for|at|by|among|from|with|is|was|we|i|that)\\b)\\S++)*+)(?<rest>(?: .*)?)");
 
     /** Words by which another row is meant than the first, or a sum over several. */
     private static final Pattern ANOTHER = Pattern.compile(
-            "\\b(?:second|third|next|2nd|3rd|at (?:least|most)|not|no|without|except|but|besides|other|after|before|since|under|over|than|per|each|total|overall|average)\\b|n['\u2019]t\\b");
+            "\\b(?:second|third|next|2nd|3rd|at (?:least|most)|not|no|non|without|except|but|besides|other|after|before|since|under|over|than|per|each|total|overall|average)\\b|n['\u2019]t\\b");
 
     /** Terms that only tie the question together. */
-    private static final Set<String> TIES =
-            Set.copyOf(Terms.english("one hit see saw score produce generate receive hold take offer draw cost weigh"));
-
-    /** Columns in which a higher number is not more. */
-    private static final Set<String> OF_ORDER = Set.copyOf(Terms.english("rank priority position version"));
-
-    private static final Pattern BLANK = Pattern.compile("(?i)[-\u2013\u2014?]*+|n/?a|null|unknown|tb[ad]|\\(empty\\)");
-    private static final Pattern SUM =
-            Pattern.compile("(?i)(?:grand |sub)?totals?\\b.{0,30}|sum|all|overall|average|mean|world");
-    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d(?:-\\d\\d)?");
-
-    /**
-     * A row that takes part, by the cell that is compared.
-     *
-     * @param number empty where that cell has words in the place of a number
-     */
-    record Entry(String document, Row.Cell cell, Optional<CellNumber> number) {
-
-        /** Equal for those that can be compared. */
-        String group() {
-            return document + "\n" + cell.head()
-                    + number.map(one -> "\n" + one.unit()).orElse("");
-        }
-
-        double value() {
-            return number.map(CellNumber::value).orElse(0.0);
-        }
-    }
+    private static final Set<String> TIES = Set.copyOf(
+            Terms.english("one item hit see score produce generate receive hold take offer draw cost weigh"));
 
     /**
      * The rows that have the highest or the lowest number.
@@ -111,41 +79,54 @@ public record Superlative(String text, boolean highest, List<List<String>> measu
      */
     public record Winners(List<Candidate> rows, String column) {}
 
+    private static Map<String, Sense> senses(String table) {
+        Map<String, Sense> senses = new HashMap<>();
+        for (String line : table.lines().toList()) {
+            String[] parts = line.split("\\|", -1);
+            for (int end = 0; end < 2; end++)
+                for (String word : parts[end].split(",", -1))
+                    if (!word.isBlank())
+                        senses.put(word.strip(), new Sense(end == 0, parts[2].contains("*"), Terms.english(parts[2])));
+        }
+        return Map.copyOf(senses);
+    }
+
     static Optional<Superlative> askedBy(String question) {
         if (question.length() > LONGEST_QUESTION) return Optional.empty();
         String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
         Matcher parts = ASKS.matcher(asked);
         if (!parts.matches() || ANOTHER.matcher(asked).find()) return Optional.empty();
-        String word = WORDS.getOrDefault(parts.group("word"), "");
-        List<String> before = terms(parts.group("before"));
-        List<String> next = terms(parts.group("next"));
+        Sense sense = Objects.requireNonNull(SENSES.get(parts.group("word")));
         String rest = parts.group("rest");
-        List<List<String>> measures = new ArrayList<>();
-        if (rest.startsWith(" by ")) measures.add(terms(rest));
-        else {
-            // the cheapest bike is not the one with the fewest "Bikes"
-            if (!word.contains("price")) measures.add(next);
-            String implied = word.length() > 1 || !next.isEmpty() ? word : byItsVerb(before);
-            Terms.english(implied).forEach(term -> measures.add(List.of(term)));
+        boolean by = rest.startsWith(" by ");
+        String named =
+                by ? rest.substring(" by ".length()) : parts.group("next").strip();
+        List<String> naming = termsOf(named);
+        if (!sense.ofAny && naming.stream().noneMatch(sense.columns::contains)) {
+            if (by) return Optional.empty();
+            named = "";
         }
-        measures.removeIf(List::isEmpty);
-        List<String> terms = new ArrayList<>(terms(parts.group("before") + parts.group("next") + rest));
-        terms.removeIf(term -> TIES.contains(term) && !next.contains(term));
-        return measures.isEmpty() || terms.isEmpty()
+        List<String> before = termsOf(parts.group("before"));
+        List<String> implied =
+                by ? List.of() : sense.columns.isEmpty() && naming.isEmpty() ? ofItsVerb(before) : sense.columns;
+        List<String> terms = new ArrayList<>(termsOf(parts.group("before") + parts.group("next") + rest));
+        List<String> ofTheColumn = termsOf(named);
+        terms.removeIf(term -> TIES.contains(term) && !ofTheColumn.contains(term));
+        return ofTheColumn.isEmpty() && implied.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Superlative(question, word.startsWith("+"), measures, terms));
+                : Optional.of(new Superlative(question, parts.group("word"), named, implied, terms));
     }
 
-    private static String byItsVerb(List<String> before) {
-        return before.isEmpty() ? "" : VERBS.getOrDefault(before.getLast(), "");
+    private static List<String> ofItsVerb(List<String> before) {
+        return before.isEmpty() ? List.of() : Terms.english(VERBS.getOrDefault(before.getLast(), ""));
     }
 
-    private static List<String> terms(String words) {
+    static List<String> termsOf(String words) {
         return Terms.informative(words.replace('_', ' '), Language.ENGLISH);
     }
 
     /** That of which {@code text} is the {@link #question}. */
-    static Optional<Superlative> named(String text) {
+    static Optional<Superlative> ofQuestion(String text) {
         return text.startsWith(OF_ALL) ? askedBy(text.substring(OF_ALL.length())) : Optional.empty();
     }
 
@@ -154,105 +135,75 @@ public record Superlative(String text, boolean highest, List<List<String>> measu
         return OF_ALL + text;
     }
 
-    /** Puts the best first. */
-    Comparator<Entry> order() {
-        Comparator<Entry> rising = Comparator.comparingDouble(Entry::value);
-        return highest ? rising.reversed() : rising;
+    /** Whether it asks for the highest number, and not the lowest. */
+    public boolean highest() {
+        return Objects.requireNonNull(SENSES.get(word)).highest;
     }
 
-    /** How {@code claim} takes part; empty unless it is a row with the column, is no sum of others, and has all that the question names. */
-    Optional<Entry> entry(String claim, String heading, String uri) {
+    /** Whether {@code claim} is just some row of those among which {@code question} asks for the highest or lowest: it neither is named, nor says that of itself. */
+    public static boolean isAnyRow(String question, String claim) {
         Row row = Row.of(claim);
-        if (row.cells().stream().anyMatch(cell -> SUM.matcher(cell.value()).matches()) || !isMeant(row, heading, uri))
-            return Optional.empty();
-        return column(row)
-                .filter(cell -> !BLANK.matcher(cell.value()).matches())
-                .map(cell -> new Entry(Document.whole(uri), cell, CellNumber.of(cell.value())));
+        return !row.cells().isEmpty()
+                && askedBy(question)
+                        .filter(asked -> !claim.toLowerCase(Locale.ROOT).contains(asked.word)
+                                && row.cells().stream()
+                                        .allMatch(cell -> Collections.disjoint(termsOf(cell.value()), asked.terms))
+                                && !ComparedRow.columns(asked, row).isEmpty())
+                        .isPresent();
     }
 
-    /** A term counts where it names the table, a column or a whole cell: that a name has "River" in it does not make those that lack it no rivers. */
-    private boolean isMeant(Row row, String heading, String uri) {
-        Set<String> named = new HashSet<>(Terms.english(heading));
-        named.addAll(Subject.terms(uri));
-        for (Row.Cell cell : row.cells()) {
-            named.addAll(cell.terms());
-            List<String> value = terms(cell.value());
-            if (terms.containsAll(value) || DATE.matcher(cell.value()).matches()) named.addAll(value);
-        }
-        return named.containsAll(terms);
+    /** Puts the best first. */
+    Comparator<ComparedRow> order() {
+        Comparator<ComparedRow> rising = Comparator.comparingDouble(ComparedRow::value);
+        return highest() ? rising.reversed() : rising;
     }
 
-    /** The one whose head is just what is asked for, or else the only one that has it. */
-    private Optional<Row.Cell> column(Row row) {
-        for (List<String> measure : measures) {
-            List<Row.Cell> having = row.cells().stream()
-                    .filter(cell -> cell.terms().containsAll(measure) && Collections.disjoint(cell.terms(), OF_ORDER))
-                    .toList();
-            List<Row.Cell> chosen = having.size() < 2
-                    ? having
-                    : having.stream()
-                            .filter(cell -> measure.containsAll(cell.terms()))
-                            .toList();
-            // "the longest river" names the column of the names
-            if (chosen.size() == 1 && (hasFigures(chosen.getFirst()) || isTheLastWay(measure, row)))
-                return Optional.of(chosen.getFirst());
-        }
-        return Optional.empty();
-    }
-
-    private static boolean hasFigures(Row.Cell cell) {
-        return CellNumber.of(cell.value()).isPresent();
-    }
-
-    private boolean isTheLastWay(List<String> measure, Row row) {
-        return measures.stream().skip(measures.indexOf(measure) + 1L).noneMatch(other -> row.cells().stream()
-                .anyMatch(cell -> cell.terms().containsAll(other)));
-    }
-
-    /**
-     * The winners among {@code found}. Empty unless two rows at least take part and all can be compared: they are of one column of one document, and have numbers of one
-     * kind. "Unlimited" or "free" may be the answer, and of two lists of prices nobody knows which is meant.
-     */
+    /** The winners among {@code found}. Empty unless two rows at least take part and all can be compared, and where a sentence has the answer in so many words. */
     public Optional<Winners> among(List<Candidate> found) {
-        record Taking(Candidate row, Entry entry) {}
-        List<Taking> all = found.stream()
+        record Taking(Candidate claim, ComparedRow row) {}
+        List<Candidate> believed = found.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
-                .flatMap(one -> entry(
-                                one.claim().text(),
-                                one.heading(),
-                                one.sources().getFirst().uri())
-                        .stream()
-                        .map(entry -> new Taking(one, entry)))
-                .sorted(Comparator.comparing(Taking::entry, order())
-                        .thenComparingInt(one -> one.row.sources().getFirst().line()))
                 .toList();
-        List<Entry> entries = all.stream().map(Taking::entry).toList();
-        if (all.size() < 2 || !areComparable(entries)) return Optional.empty();
-        Entry best = entries.getFirst();
+        List<Taking> all = believed.stream()
+                .flatMap(one ->
+                        ComparedRow.of(
+                                        this,
+                                        one.claim().text(),
+                                        one.heading(),
+                                        one.sources().getFirst().uri())
+                                .stream()
+                                .map(row -> new Taking(one, row)))
+                .sorted(Comparator.comparing(Taking::row, order())
+                        .thenComparingInt(one -> one.claim.sources().getFirst().line()))
+                .toList();
+        List<ComparedRow> rows = all.stream().map(Taking::row).toList();
+        if (rows.size() < 2
+                || !ComparedRow.areComparable(rows)
+                || meansSomethingElse(rows)
+                || believed.stream().anyMatch(this::saysIt)) return Optional.empty();
         return Optional.of(new Winners(
                 all.stream()
-                        .filter(one -> order().compare(one.entry, best) == 0)
-                        .map(Taking::row)
+                        .filter(one -> order().compare(one.row, rows.getFirst()) == 0)
+                        .map(Taking::claim)
                         .toList(),
-                best.cell.head()));
+                rows.getFirst().cell().head()));
     }
 
-    private static boolean areComparable(List<Entry> entries) {
-        return entries.getFirst().number.isPresent()
-                && entries.stream().map(Entry::group).distinct().count() == 1
-                && !mayBeWrittenOtherwise(entries);
+    /** "The most goals" of players with a row for each game is a sum, and "the largest" of amounts below zero may be the lowest. */
+    private boolean meansSomethingElse(List<ComparedRow> rows) {
+        return switch (word) {
+            case "most", "least", "fewest" ->
+                rows.stream().map(ComparedRow::name).distinct().count() < rows.size();
+            case "largest", "biggest", "greatest", "smallest" -> rows.stream().anyMatch(row -> row.value() < 0);
+            default -> false;
+        };
     }
 
-    /** Whether "1.200" stands beside "950" or "9,50" and no point that plainly parts decimals, or "1,200" beside "9,5": then they may not be English numbers. */
-    private static boolean mayBeWrittenOtherwise(List<Entry> entries) {
-        Map<Character, List<String>> byMark = entries.stream()
-                .map(entry -> entry.cell.value())
-                .collect(Collectors.groupingBy(
-                        cell -> CellNumber.markInDoubt(cell).orElse(' ')));
-        List<String> plain = byMark.getOrDefault(' ', List.of());
-        return byMark.containsKey('.')
-                        && !plain.isEmpty()
-                        && plain.stream().noneMatch(cell -> cell.matches(".*\\d\\.\\d.*"))
-                || byMark.containsKey(',') && plain.stream().anyMatch(cell -> cell.matches(".*\\d,\\d\\d?(?!\\d).*"));
+    /** The highest mountain is not that of the hills in somebody's table. */
+    private boolean saysIt(Candidate one) {
+        String claim = one.claim().text();
+        return Row.of(claim).cells().isEmpty()
+                && claim.toLowerCase(Locale.ROOT).contains("the " + word)
+                && one.terms().containsAll(terms);
     }
 }

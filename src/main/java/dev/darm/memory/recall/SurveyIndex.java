@@ -36,11 +36,6 @@ final class SurveyIndex {
     private static final String RELEASE = "release";
     private static final String PLACED = "survey-of";
 
-    /** More than the winners, for the index also has what was withdrawn. */
-    private static final int OF_A_GROUP = 250;
-
-    private static final int GROUPS = Survey.MOST_FOUND / OF_A_GROUP;
-
     /** A claim at its place; that of a release without its text. */
     private record Placed(String uri, String heading, String claim) {
 
@@ -61,7 +56,7 @@ final class SurveyIndex {
     /** Adds them to the {@code document} of {@code claim}, where that is a row or stands below a release. */
     static void add(Document document, String claim, String heading, String uri) {
         boolean row = !Row.of(claim).cells().isEmpty();
-        boolean release = LatestRelease.Release.of(heading, uri).isPresent();
+        boolean release = Release.of(heading, uri).isPresent();
         if (row) document.add(new StringField(KIND, ROW, Field.Store.NO));
         if (release) document.add(new StringField(KIND, RELEASE, Field.Store.NO));
         if (row || release)
@@ -75,22 +70,22 @@ final class SurveyIndex {
      */
     static List<ScoreDoc> of(IndexSearcher searcher, Question question, UnaryOperator<Query> within)
             throws IOException {
-        if (Superlative.named(question.text()).orElse(null) instanceof Superlative asked)
+        if (Superlative.ofQuestion(question.text()).orElse(null) instanceof Superlative asked)
             return best(
                     read(
                             searcher,
                             within.apply(having(ROW, asked.terms())),
-                            one -> asked.entry(one.claim, one.heading, one.uri)),
-                    Superlative.Entry::group,
+                            one -> ComparedRow.of(asked, one.claim, one.heading, one.uri)),
+                    ComparedRow::group,
                     asked.order());
-        if (LatestRelease.named(question.text()).orElse(null) instanceof LatestRelease asked)
+        if (LatestRelease.ofQuestion(question.text()).orElse(null) instanceof LatestRelease asked)
             return best(
                     read(
                             searcher,
-                            within.apply(having(RELEASE, List.of())),
+                            within.apply(having(RELEASE, asked.terms())),
                             one -> asked.release(one.heading, one.uri)),
-                    LatestRelease.Release::document,
-                    Comparator.comparing(LatestRelease.Release::order).reversed());
+                    Release::document,
+                    Comparator.comparing(Release::order).reversed());
         return List.of();
     }
 
@@ -118,11 +113,13 @@ final class SurveyIndex {
         for (Read<T> one : all)
             groups.computeIfAbsent(group.apply(one.value), _ -> new ArrayList<>())
                     .add(one);
+        // more than the winners, for the index also has what was withdrawn
+        int each = Math.max(1, Survey.MOST_FOUND / Math.max(1, groups.size()));
         return groups.values().stream()
-                .limit(GROUPS)
+                .limit(Survey.MOST_FOUND)
                 .flatMap(some -> some.stream()
                         .sorted(Comparator.comparing(Read::value, order))
-                        .limit(OF_A_GROUP))
+                        .limit(each))
                 .map(Read::hit)
                 .toList();
     }
