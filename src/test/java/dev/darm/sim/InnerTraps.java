@@ -81,7 +81,7 @@ final class InnerTraps {
     }
 
     /** What {@code trap} gives, and the whole milliseconds of virtual time that it takes. */
-    private static Traps.Trap timed(Traps.Trap trap) {
+    static Traps.Trap timed(Traps.Trap trap) {
         return system -> {
             long from = System.nanoTime();
             return trap.spring(system) + " in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);

@@ -29,8 +29,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Exchanger;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -518,7 +518,12 @@ class ProgramsTest {
         for (int seed = 1; seed <= 2; seed++) {
             ClusterPlan plan = SimulatedCluster.named("stuck").seed(seed).program("n1", none -> {
                 ActorSystem.create(Behaviors.empty(), "stuck", local());
-                new Exchanger<String>().exchange("to nobody");
+                new AbstractQueuedSynchronizer() {
+                    @Override
+                    protected boolean tryAcquire(int permits) {
+                        return false;
+                    }
+                }.acquireInterruptibly(1);
             });
             assertThatThrownBy(() -> {
                         try (SimulatedCluster cluster = plan.start()) {
@@ -527,7 +532,7 @@ class ProgramsTest {
                     })
                     .isInstanceOf(SimulationFailed.class)
                     .hasMessageContaining("waits for what no event of the run brings, in java.")
-                    .hasMessageContaining("Exchanger")
+                    .hasMessageContaining("AbstractQueuedSynchronizer.acquireInterruptibly")
                     .hasMessageContaining("seed " + seed);
         }
         assertThat(seconds(none -> Thread.sleep(4_000))).isEqualTo(4);

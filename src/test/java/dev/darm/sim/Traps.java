@@ -304,6 +304,7 @@ final class Traps {
         ThreadTraps.addTo(ALL);
         LesserTraps.addTo(ALL);
         InnerTraps.addTo(ALL);
+        MeetingTraps.addTo(ALL);
     }
 
     private Traps() {}

@@ -106,6 +106,14 @@ class TrapsTest {
                 .containsEntry("SHA1PRNG with a seed", InnerTraps.derived());
     }
 
+    @Test
+    void threadsMeetInVirtualTime() {
+        assertThat(here)
+                .containsEntry("CyclicBarrier", "late true 1 in 1000")
+                .containsEntry("Phaser", "late 10 in 1000")
+                .containsEntry("Exchanger", "late pears apples in 1000");
+    }
+
     /** In a JVM of its own: once a scenario of DARM has run, the lines of steps go to their runs. */
     @Test
     void aLoggerOfNoActorKnowsWhereInTheRunItLogs() {

@@ -27,6 +27,7 @@ public final class SimulationAgent {
         Optional<ClassFileTransformer> also = also(arguments == null ? "" : arguments);
         JdkClasses.install(instrumentation);
         ThreadValues.install(instrumentation);
+        JdkCalls.install(instrumentation);
         System.setIn(new ConsoleInput(System.in));
         instrumentation.addTransformer(new Weaver());
         also.ifPresent(instrumentation::addTransformer);

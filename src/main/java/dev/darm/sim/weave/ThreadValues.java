@@ -35,22 +35,13 @@ public final class ThreadValues {
         }
     }
 
-    /** May look into {@code java.lang}; set before any of this is used. */
+    /** May look into the packages that {@link #install} opens; set before any of this is used. */
     private static MethodHandles.@Nullable Lookup trusted;
 
     private static final class Fields {
-        static final VarHandle OWN = field("threadLocals");
-        static final VarHandle INHERITED = field("inheritableThreadLocals");
-        static final VarHandle INTERRUPTED = field("interrupted");
-
-        private static VarHandle field(String name) {
-            try {
-                return MethodHandles.privateLookupIn(Thread.class, Objects.requireNonNull(trusted, "the agent"))
-                        .unreflectVarHandle(Thread.class.getDeclaredField(name));
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("this JDK's threads are made otherwise than known", e);
-            }
-        }
+        static final VarHandle OWN = field(Thread.class.getName(), "threadLocals");
+        static final VarHandle INHERITED = field(Thread.class.getName(), "inheritableThreadLocals");
+        static final VarHandle INTERRUPTED = field(Thread.class.getName(), "interrupted");
     }
 
     /** Simulated threads are numbered as they are made, in each run from the same number on. */
@@ -121,7 +112,21 @@ public final class ThreadValues {
         inherited = Fields.INHERITED.getAndSet(carrier, inherited);
     }
 
-    /** Opens {@code java.lang} to a class in a loader of its own: opened to the class path, an application would be allowed in its tests what it is not in production. */
+    /** A private field of a class of the JDK. */
+    static VarHandle field(String type, String name) {
+        try {
+            Class<?> owner = Class.forName(type, false, null);
+            return within(owner).unreflectVarHandle(owner.getDeclaredField(name));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JDK's " + type + " is made otherwise than known", e);
+        }
+    }
+
+    private static MethodHandles.Lookup within(Class<?> type) throws IllegalAccessException {
+        return MethodHandles.privateLookupIn(type, Objects.requireNonNull(trusted, "the agent"));
+    }
+
+    /** Opens packages of the JDK to a class in a loader of its own: opened to the class path, an application would be allowed in its tests what it is not in production. */
     static void install(Instrumentation instrumentation) throws ReflectiveOperationException {
         MethodTypeDesc lookup = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
         byte[] bytes = ClassFile.of().build(ClassDesc.of("Key"), type -> type.withFlags(ClassFile.ACC_PUBLIC)
@@ -134,11 +139,12 @@ public final class ThreadValues {
                 return defineClass("Key", bytes, 0, bytes.length);
             }
         }.defined();
+        Set<Module> to = Set.of(key.getModule());
         instrumentation.redefineModule(
                 Thread.class.getModule(),
                 Set.of(),
                 Map.of(),
-                Map.of("java.lang", Set.of(key.getModule())),
+                Map.of("java.lang", to, "java.util.concurrent", to),
                 Set.of(),
                 Map.of());
         trusted = (MethodHandles.Lookup) key.getMethod("lookup").invoke(null);

@@ -1,16 +1,19 @@
 package dev.darm.sim.weave;
 
+import java.lang.invoke.MethodHandle;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of a simulated world; of all that a world has, one runs at any time. */
-public class WorldThread extends Thread implements InstantSource {
+public class WorldThread extends Thread implements InstantSource, Function<String, MethodHandle> {
 
     /** The worlds that the calling thread has made and not closed. */
     private static final ThreadLocal<Set<Surroundings>> DRIVEN =
@@ -58,6 +61,12 @@ public class WorldThread extends Thread implements InstantSource {
     @Override
     public final Instant instant() {
         return Seam.instant(surroundings.glance());
+    }
+
+    /** The stand-in of that name, for {@link JdkChange}. */
+    @Override
+    public final MethodHandle apply(String standIn) {
+        return JdkCalls.standIn(standIn);
     }
 
     public final HeldLocks held() {
@@ -179,6 +188,11 @@ public class WorldThread extends Thread implements InstantSource {
     /** Whether the calling thread belongs to no world, and drives one from outside. */
     static boolean drives() {
         return here() == null && !DRIVEN.get().isEmpty();
+    }
+
+    /** The world of the calling thread, which belongs to one. */
+    static Surroundings world() {
+        return Objects.requireNonNull(here(), "a world");
     }
 
     /** The world that the calling thread belongs to, or null. */

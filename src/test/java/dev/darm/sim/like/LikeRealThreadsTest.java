@@ -18,8 +18,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
+import java.util.concurrent.Exchanger;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -108,6 +111,30 @@ class LikeRealThreadsTest {
         interrupted("get", () -> new CompletableFuture<>().get());
         interrupted("acquire", () -> new Semaphore(0).acquire());
         interrupted("a latch of its own class", () -> new OwnLatch().await());
+        interrupted("a barrier", () -> new CyclicBarrier(2).await());
+        interrupted("a phase", () -> new Phaser(1).awaitAdvanceInterruptibly(0));
+        interrupted("an exchange", () -> new Exchanger<>().exchange(null));
+        PROGRAMS.put("a barrier whose action waits lets all go behind it, and a reset breaks it", () -> {
+            BlockingQueue<String> seen = new LinkedBlockingQueue<>();
+            CyclicBarrier barrier = new CyclicBarrier(2, () -> seen.add("action " + outcome(() -> Thread.sleep(20))));
+            started(() -> {
+                for (int round = 0; round < 2; round++) seen.add(outcome(() -> barrier.await(1, MINUTES)));
+            });
+            barrier.await();
+            while (barrier.getNumberWaiting() == 0) Thread.sleep(1);
+            barrier.reset();
+            return List.of(seen.take(), seen.take(), seen.take());
+        });
+        PROGRAMS.put("phasers in a tree advance together, and keep an interrupt for later", () -> {
+            Phaser root = new Phaser(1);
+            Phaser leaf = new Phaser(root, 1);
+            CompletableFuture<String> end = new CompletableFuture<>();
+            Thread waiting = started(() -> end.complete(leaf.arriveAndAwaitAdvance() + " " + Thread.interrupted()));
+            Thread.sleep(20);
+            waiting.interrupt();
+            Thread.sleep(20);
+            return end.isDone() + " " + root.arriveAndAwaitAdvance() + " " + end.get();
+        });
         interrupted("wait", () -> {
             Object monitor = new Object();
             synchronized (monitor) {

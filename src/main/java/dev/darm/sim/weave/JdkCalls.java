@@ -1,0 +1,117 @@
+package dev.darm.sim.weave;
+
+import dev.darm.sim.weave.JdkChange.Kind;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Method;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads calls within the JDK to this package, where to redirect its callers would not do: a subclass may call the method by {@code super}, or the JDK calls it
+ * itself. Unlike {@link JdkClasses} these classes are changed only when something loads them, so a JVM that does without them pays nothing.
+ */
+final class JdkCalls implements ClassFileTransformer {
+
+    /** By the internal name of the class. */
+    static final Map<String, List<JdkChange>> CHANGES = new HashMap<>();
+
+    private static final Map<String, MethodHandle> STAND_INS = new ConcurrentHashMap<>();
+
+    static {
+        change("java/util/concurrent/CyclicBarrier")
+                .add(Kind.CALL, "lock(", "Instances.lock")
+                .add(Kind.CALL_WITH_CALLER, "await(", "Meetings.awaitParties")
+                .add(Kind.CALL_WITH_CALLER, "awaitNanos(", "Meetings.awaitPartiesFor");
+        change("java/util/concurrent/Phaser$QNode")
+                .add(Kind.CALL, "nanoTime(", "Seam$Systems.nanoTime")
+                .add(Kind.CALL, "park(", "Meetings.awaitPhase")
+                .add(Kind.CALL, "parkNanos(", "Meetings.awaitPhaseFor");
+        change("java/util/concurrent/Exchanger")
+                .add(Kind.BODY, "exchange(Ljava/lang/Object;)", "Meetings.exchange")
+                .add(Kind.BODY, "exchange(Ljava/lang/Object;J", "Meetings.exchangeWithin");
+    }
+
+    private record Changes(List<JdkChange> all) {
+        Changes add(Kind kind, String member, String standIn) {
+            all.add(new JdkChange(kind, member, standIn));
+            return this;
+        }
+    }
+
+    private static Changes change(String type) {
+        List<JdkChange> all = new ArrayList<>();
+        CHANGES.put(type, all);
+        return new Changes(all);
+    }
+
+    static void install(Instrumentation instrumentation) {
+        // it stays: a library of mocks changes a class anew from its first bytes
+        instrumentation.addTransformer(new JdkCalls(), true);
+        // another agent may have loaded some
+        for (Class<?> type : instrumentation.getInitiatedClasses(null))
+            if (CHANGES.containsKey(type.getName().replace('.', '/'))) change(instrumentation, type);
+    }
+
+    private static void change(Instrumentation instrumentation, Class<?> loaded) {
+        try {
+            instrumentation.retransformClasses(loaded);
+        } catch (UnmodifiableClassException e) {
+            throw new IllegalStateException("this JDK does not let " + loaded.getName() + " be changed", e);
+        }
+    }
+
+    @Override
+    public byte @Nullable [] transform(
+            @Nullable ClassLoader loader,
+            @Nullable String name,
+            @Nullable Class<?> redefined,
+            @Nullable ProtectionDomain domain,
+            byte[] bytes) {
+        if (loader != null || name == null || !(CHANGES.get(name) instanceof List<JdkChange> changes)) return null;
+        try {
+            // by files: to load a class that new frames name might load this one within itself
+            ClassFile classFile = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
+                    ClassHierarchyResolver.ofResourceParsing(ClassLoader.getPlatformClassLoader())));
+            byte[] changed = bytes;
+            for (JdkChange change : changes)
+                changed = classFile.transformClass(classFile.parse(changed), change.transform());
+            return changed;
+        } catch (RuntimeException e) {
+            Weaver.halt(name, e);
+            throw e;
+        }
+    }
+
+    /** @param name of a class of this package, a dot, and that of a static method which it has once */
+    static MethodHandle standIn(String name) {
+        MethodHandle known = STAND_INS.get(name);
+        if (known == null) STAND_INS.put(name, known = find(name));
+        return known;
+    }
+
+    private static MethodHandle find(String name) {
+        int dot = name.indexOf('.');
+        try {
+            Class<?> owner = Class.forName(JdkCalls.class.getPackageName() + "." + name.substring(0, dot));
+            List<Method> named = Stream.of(owner.getDeclaredMethods())
+                    .filter(method -> method.getName().equals(name.substring(dot + 1)))
+                    .toList();
+            if (named.size() != 1) throw new NoSuchMethodException(named.size() + " methods are named " + name);
+            return MethodHandles.lookup().unreflect(named.getFirst());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("no stand-in " + name, e);
+        }
+    }
+}

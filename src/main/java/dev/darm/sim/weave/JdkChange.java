@@ -1,0 +1,129 @@
+package dev.darm.sim.weave;
+
+import static java.lang.constant.ConstantDescs.CD_MethodHandle;
+import static java.lang.constant.ConstantDescs.CD_Object;
+
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+
+/**
+ * A change that {@link JdkCalls} makes to a class of the JDK; outside of a world the class does what it did. The JDK cannot see this package, so it asks its
+ * {@link WorldThread} for a handle of the stand-in.
+ *
+ * @param member how the name and the descriptor of what is meant begin, written together
+ * @param standIn as {@link JdkCalls#standIn} takes it
+ */
+record JdkChange(Kind kind, String member, String standIn) {
+
+    enum Kind {
+        /** In place of a method of the class, with its receiver and its arguments. */
+        BODY,
+        /** In place of each call of a method, with the same. */
+        CALL,
+        /** The same, and with the object that calls behind the rest. */
+        CALL_WITH_CALLER
+    }
+
+    private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
+    private static final ClassDesc FUNCTION = ClassDesc.of("java.util.function.Function");
+
+    /** The type by which {@link JdkClasses} too tells a thread of a world. */
+    private static final ClassDesc OF_A_WORLD = ClassDesc.of("java.time.InstantSource");
+
+    ClassTransform transform() {
+        return (type, element) -> {
+            if (!(element instanceof MethodModel method) || !concerns(method)) type.with(element);
+            else if (kind == Kind.BODY)
+                type.transformMethod(method, (builder, part) -> {
+                    if (part instanceof CodeModel body)
+                        builder.withCode(code -> {
+                            inWorld(code).ifThen(instead -> answer(instead, method));
+                            body.forEach(code::with);
+                        });
+                    else builder.with(part);
+                });
+            else type.transformMethod(method, MethodTransform.transformingCode(this::accept));
+        };
+    }
+
+    boolean concerns(MethodModel method) {
+        return kind == Kind.BODY
+                ? is(method.methodName().stringValue(), method.methodType().stringValue())
+                : method.code().stream().anyMatch(code -> code.elementStream().anyMatch(this::concerns));
+    }
+
+    private boolean concerns(CodeElement element) {
+        return element instanceof InvokeInstruction call
+                && is(call.name().stringValue(), call.type().stringValue());
+    }
+
+    private boolean is(String name, String descriptor) {
+        return (name + descriptor).startsWith(member);
+    }
+
+    private void answer(CodeBuilder code, MethodModel method) {
+        MethodTypeDesc type = method.methodTypeSymbol();
+        if (!method.flags().has(AccessFlag.STATIC)) type = type.insertParameterTypes(0, CD_Object);
+        handle(code);
+        int slot = 0;
+        for (ClassDesc parameter : type.parameterList()) {
+            code.loadLocal(TypeKind.from(parameter), slot);
+            slot += TypeKind.from(parameter).slotSize();
+        }
+        code.invokevirtual(CD_MethodHandle, "invoke", type).return_(TypeKind.from(type.returnType()));
+    }
+
+    private void accept(CodeBuilder code, CodeElement element) {
+        if (element instanceof InvokeInstruction call && concerns(call))
+            inWorld(code).ifThenElse(instead -> call(instead, taken(call)), real -> real.with(call));
+        else code.with(element);
+    }
+
+    private static MethodTypeDesc taken(InvokeInstruction call) {
+        return call.opcode() == Opcode.INVOKESTATIC
+                ? call.typeSymbol()
+                : call.typeSymbol().insertParameterTypes(0, CD_Object);
+    }
+
+    /** Calls the stand-in with what is on the stack, under which its handle must come to lie. */
+    private void call(CodeBuilder code, MethodTypeDesc type) {
+        int[] slots = new int[type.parameterCount()];
+        for (int at = slots.length - 1; at >= 0; at--) {
+            TypeKind parameter = TypeKind.from(type.parameterType(at));
+            slots[at] = code.allocateLocal(parameter);
+            code.storeLocal(parameter, slots[at]);
+        }
+        handle(code);
+        for (int at = 0; at < slots.length; at++) code.loadLocal(TypeKind.from(type.parameterType(at)), slots[at]);
+        boolean withCaller = kind == Kind.CALL_WITH_CALLER;
+        if (withCaller) code.aload(0);
+        code.invokevirtual(
+                CD_MethodHandle, "invoke", withCaller ? type.insertParameterTypes(slots.length, CD_Object) : type);
+    }
+
+    private void handle(CodeBuilder code) {
+        thread(code)
+                .checkcast(FUNCTION)
+                .ldc(standIn)
+                .invokeinterface(FUNCTION, "apply", MethodTypeDesc.of(CD_Object, CD_Object))
+                .checkcast(CD_MethodHandle);
+    }
+
+    private static CodeBuilder inWorld(CodeBuilder code) {
+        return thread(code).instanceOf(OF_A_WORLD);
+    }
+
+    private static CodeBuilder thread(CodeBuilder code) {
+        return code.invokestatic(THREAD, "currentThread", MethodTypeDesc.of(THREAD));
+    }
+}
