@@ -120,6 +120,28 @@ class LeaksTest {
         }
     }
 
+    private static class Connected {
+        static final HttpClient CLIENT = HttpClient.newHttpClient();
+    }
+
+    private static final class Shop extends Connected {}
+
+    @Test
+    void whatAStaticInitialiserWasRefusedFailsLaterRunsTooEvenIfTheyCatchTheError() {
+        for (int run = 0; run < 2; run++)
+            try (SimulatedCluster cluster = one()) {
+                assertThatThrownBy(() -> cluster.onNode("n1", system -> {
+                            try {
+                                return new Shop() + " " + Connected.CLIENT;
+                            } catch (LinkageError e) {
+                                return "does without";
+                            }
+                        }))
+                        .isInstanceOf(SimulationFailed.class)
+                        .hasMessageContaining("an HTTP client, which " + Connected.class.getName() + " wants");
+            }
+    }
+
     @Test
     void aForeignThreadThatSpeaksToAnActorFailsTheRun() throws InterruptedException {
         try (SimulatedCluster cluster = one()) {

@@ -3,9 +3,11 @@ package dev.darm.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
+import io.reactivex.rxjava3.core.Observable;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.commons.pool2.BasePooledObjectFactory;
@@ -58,6 +60,36 @@ class LibraryPoolsTest {
                 .block()));
 
         assertThat(runs).containsOnly(runs.getFirst()).allMatch(run -> run.startsWith("done "));
+    }
+
+    @Test
+    void rxJavaHasItsSchedulersAnewInEveryRunAndOnEveryNode() {
+        List<String> runs = thrice(cluster -> {
+            String first = ticking(cluster, "n1") + " " + ticking(cluster, "n2");
+            cluster.crash("n1");
+            cluster.restart("n1");
+            return first + " " + ticking(cluster, "n1");
+        });
+
+        assertThat(runs).containsOnly(runs.getFirst()).allMatch(run -> run.startsWith("[0, 1, 2] in 70 ".repeat(3)));
+        assertThat(Observable.timer(1, TimeUnit.MILLISECONDS).blockingFirst())
+                .as("outside of a run")
+                .isZero();
+    }
+
+    /** Three ticks that pass through each of RxJava's schedulers, and the seconds that they take. */
+    private static String ticking(SimulatedCluster cluster, String node) {
+        return cluster.onNode(node, system -> {
+            long from = System.nanoTime();
+            List<Long> ticks = Observable.interval(20, TimeUnit.SECONDS)
+                    .take(3)
+                    .observeOn(io.reactivex.rxjava3.schedulers.Schedulers.io())
+                    .delay(10, TimeUnit.SECONDS, io.reactivex.rxjava3.schedulers.Schedulers.single())
+                    .observeOn(io.reactivex.rxjava3.schedulers.Schedulers.newThread())
+                    .toList()
+                    .blockingGet();
+            return ticks + " in " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - from);
+        });
     }
 
     @Test

@@ -245,12 +245,13 @@ class PoolsTest {
     }
 
     @Test
-    void aThreadThatWouldBeThereInTheFirstRunOnlyFailsIt() {
-        try (SimulatedCluster cluster = two()) {
-            assertThatThrownBy(() -> cluster.onNode("n1", system -> Begun.THREAD.getName()))
-                    .isInstanceOf(SimulationFailed.class)
-                    .hasMessageContaining("while it is initialised");
-        }
+    void aThreadThatWouldBeThereInTheFirstRunOnlyFailsItAndAllLaterOnesInTheSameWords() {
+        for (int run = 0; run < 2; run++)
+            try (SimulatedCluster cluster = two()) {
+                assertThatThrownBy(() -> cluster.onNode("n1", system -> Begun.THREAD.getName()))
+                        .isInstanceOf(SimulationFailed.class)
+                        .hasMessageContaining("that a class starts while it is initialised (" + Begun.class.getName());
+            }
     }
 
     private static final ThreadLocal<String> OWN = new ThreadLocal<>();

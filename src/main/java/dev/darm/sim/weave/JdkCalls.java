@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,12 @@ final class JdkCalls implements ClassFileTransformer {
 
     private static final Map<String, MethodHandle> STAND_INS = new ConcurrentHashMap<>();
 
+    /** Every JVM has it loaded, and hardly any needs it changed. */
+    private static final String ON_DEMAND = "java/lang/NoClassDefFoundError";
+
+    /** Set before any class is changed. */
+    private static @Nullable Instrumentation installed;
+
     static {
         change("java/util/concurrent/CyclicBarrier")
                 .add(Kind.CALL, "lock(", "Instances.lock")
@@ -41,6 +48,7 @@ final class JdkCalls implements ClassFileTransformer {
         change("java/util/concurrent/Exchanger")
                 .add(Kind.BODY, "exchange(Ljava/lang/Object;)", "Meetings.exchange")
                 .add(Kind.BODY, "exchange(Ljava/lang/Object;J", "Meetings.exchangeWithin");
+        change(ON_DEMAND).add(Kind.START, "<init>(Ljava/lang/String;)", "LostClasses.missed");
     }
 
     private record Changes(List<JdkChange> all) {
@@ -57,16 +65,19 @@ final class JdkCalls implements ClassFileTransformer {
     }
 
     static void install(Instrumentation instrumentation) {
+        installed = instrumentation;
         // it stays: a library of mocks changes a class anew from its first bytes
         instrumentation.addTransformer(new JdkCalls(), true);
         // another agent may have loaded some
-        for (Class<?> type : instrumentation.getInitiatedClasses(null))
-            if (CHANGES.containsKey(type.getName().replace('.', '/'))) change(instrumentation, type);
+        for (Class<?> type : instrumentation.getInitiatedClasses(null)) {
+            String name = type.getName().replace('.', '/');
+            if (CHANGES.containsKey(name) && !name.equals(ON_DEMAND)) changeNow(type);
+        }
     }
 
-    private static void change(Instrumentation instrumentation, Class<?> loaded) {
+    static void changeNow(Class<?> loaded) {
         try {
-            instrumentation.retransformClasses(loaded);
+            Objects.requireNonNull(installed, "the agent").retransformClasses(loaded);
         } catch (UnmodifiableClassException e) {
             throw new IllegalStateException("this JDK does not let " + loaded.getName() + " be changed", e);
         }

@@ -2,6 +2,7 @@ package dev.darm.sim.weave;
 
 import static java.lang.constant.ConstantDescs.CD_MethodHandle;
 import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -28,7 +29,9 @@ record JdkChange(Kind kind, String member, String standIn) {
     enum Kind {
         /** In place of a method of the class, with its receiver and its arguments. */
         BODY,
-        /** In place of each call of a method, with the same. */
+        /** Before a method of the class, with its arguments. */
+        START,
+        /** In place of each call of a method, with its receiver and its arguments. */
         CALL,
         /** The same, and with the object that calls behind the rest. */
         CALL_WITH_CALLER
@@ -43,7 +46,7 @@ record JdkChange(Kind kind, String member, String standIn) {
     ClassTransform transform() {
         return (type, element) -> {
             if (!(element instanceof MethodModel method) || !concerns(method)) type.with(element);
-            else if (kind == Kind.BODY)
+            else if (isOfMethod())
                 type.transformMethod(method, (builder, part) -> {
                     if (part instanceof CodeModel body)
                         builder.withCode(code -> {
@@ -57,9 +60,13 @@ record JdkChange(Kind kind, String member, String standIn) {
     }
 
     boolean concerns(MethodModel method) {
-        return kind == Kind.BODY
+        return isOfMethod()
                 ? is(method.methodName().stringValue(), method.methodType().stringValue())
                 : method.code().stream().anyMatch(code -> code.elementStream().anyMatch(this::concerns));
+    }
+
+    private boolean isOfMethod() {
+        return kind == Kind.BODY || kind == Kind.START;
     }
 
     private boolean concerns(CodeElement element) {
@@ -73,14 +80,19 @@ record JdkChange(Kind kind, String member, String standIn) {
 
     private void answer(CodeBuilder code, MethodModel method) {
         MethodTypeDesc type = method.methodTypeSymbol();
-        if (!method.flags().has(AccessFlag.STATIC)) type = type.insertParameterTypes(0, CD_Object);
+        int slot = method.flags().has(AccessFlag.STATIC) ? 0 : 1;
+        if (kind == Kind.START) type = type.changeReturnType(CD_void);
+        else if (slot == 1) {
+            type = type.insertParameterTypes(0, CD_Object);
+            slot = 0;
+        }
         handle(code);
-        int slot = 0;
         for (ClassDesc parameter : type.parameterList()) {
             code.loadLocal(TypeKind.from(parameter), slot);
             slot += TypeKind.from(parameter).slotSize();
         }
-        code.invokevirtual(CD_MethodHandle, "invoke", type).return_(TypeKind.from(type.returnType()));
+        code.invokevirtual(CD_MethodHandle, "invoke", type);
+        if (kind == Kind.BODY) code.return_(TypeKind.from(type.returnType()));
     }
 
     private void accept(CodeBuilder code, CodeElement element) {

@@ -23,7 +23,7 @@ public final class Leaks {
     /** Fails the run of the calling thread, if it belongs to one, because {@code what} leaves it. */
     public static void refuse(String what) {
         Surroundings here = WorldThread.here();
-        if (here != null) throw here.leak(what + callers());
+        if (here != null) throw LostClasses.leak(here, what + callers());
     }
 
     /** Who wants it, and for which line of the application: in the stack that may be thirty frames down. */

@@ -25,9 +25,11 @@ enum Origin {
     /** The system property with further packages of the application, commas between them: for modules that come out of a repository. */
     static final String PACKAGES = "darm.sim.application";
 
-    /** Quartz has one register of schedulers a process, and Commons Pool one timer, so each node needs static fields of its own there too. */
+    /** Quartz has one register of schedulers a process, Commons Pool one timer and RxJava one set of pools, so each node needs static fields of its own there too. */
     private static final List<String> NAMED = Stream.of(
-                    ("org.quartz,org.apache.commons.pool2," + System.getProperty(PACKAGES, "")).split(","))
+                    ("org.quartz,org.apache.commons.pool2,io.reactivex.rxjava3.schedulers,io.reactivex.rxjava3.internal.schedulers,"
+                                    + System.getProperty(PACKAGES, ""))
+                            .split(","))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .map(name -> name.replace('.', '/') + "/")

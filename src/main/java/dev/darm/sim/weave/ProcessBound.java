@@ -45,6 +45,8 @@ final class ProcessBound {
             "java/lang/Long.getLong",
             "java/lang/Boolean.getBoolean",
             "scala/sys/package$.props",
+            // its pools are made behind an interface, and one of them begins work at once
+            "io/reactivex/rxjava3/plugins/RxJavaPlugins.initIoScheduler",
             "akka/actor/ActorSystem.create",
             "akka/actor/ActorSystem$.apply",
             "akka/actor/typed/ActorSystem.create",

@@ -63,8 +63,10 @@ final class Started {
     static void requireRepeatable(Surroundings here, String what) {
         Optional<String> type = initialised();
         if (type.isPresent())
-            throw here.leak("%s (%s, which later runs of this JVM cannot use either; begin that work in a method)"
-                    .formatted(what, type.get()));
+            throw LostClasses.leak(
+                    here,
+                    "%s (%s, which later runs of this JVM cannot use either; begin that work in a method)"
+                            .formatted(what, type.get()));
     }
 
     /** Whether a class is being initialised once for the JVM; one that each process initialises for itself is not, whoever uses it first. */
