@@ -305,6 +305,7 @@ final class Traps {
         LesserTraps.addTo(ALL);
         InnerTraps.addTo(ALL);
         MeetingTraps.addTo(ALL);
+        JvmTraps.addTo(ALL);
     }
 
     private Traps() {}

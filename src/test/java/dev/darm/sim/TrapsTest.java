@@ -114,6 +114,29 @@ class TrapsTest {
                 .containsEntry("Exchanger", "late pears apples in 1000");
     }
 
+    @Test
+    void namesAndNumbersAreThoseOfTheProcess() {
+        assertThat(here.get("names of threads")).matches("(Thread-\\d+) \\1 pool-1-thread-1 pool-1-thread-2 false");
+        assertThat(here.get("name of the current thread")).matches("Thread\\[#\\d+,darm-sim-\\d+,5,main] till");
+        assertThat(here.get("UID")).endsWith(" false 0:0:7");
+        assertThat(here.get("date in stored Properties")).contains("2026");
+        assertThat(here.get("ProcessHandle.info")).startsWith("1 [cmd: java");
+        assertThat(here.get("NetworkInterface")).matches("eth0 true 0242\\p{XDigit}{8} 1500 \\[n1/.*] lo \\[eth0, lo]");
+        assertThat(here)
+                .containsEntry("ThreadMXBean", "1 0 0 -1 -1")
+                .containsEntry("counts of classes and files", "10000 100")
+                .containsEntry("free space", "137438953472 137438953472 0");
+    }
+
+    @Test
+    void parallelWorkOfTheJdkStaysInTheRun() {
+        assertThat(here)
+                .containsEntry("parallelSort", "1 50000 [true]")
+                .containsEntry("parallelPrefix", "50000 50000 50000.0 50000 [true]")
+                .containsEntry("parallel methods of ConcurrentHashMap", "1249975000 [true]")
+                .containsEntry("SubmissionPublisher", "-1 [1, 2, 4] in 3000");
+    }
+
     /** In a JVM of its own: once a scenario of DARM has run, the lines of steps go to their runs. */
     @Test
     void aLoggerOfNoActorKnowsWhereInTheRunItLogs() {

@@ -62,6 +62,7 @@ public final class Counters {
         ManagedBeans.reset();
         Statics.reset();
         Kept.reset();
+        Numbering.reset();
         ThreadValues.reset();
         for (Counter known : COUNTERS) {
             switch (known.counter().get()) {

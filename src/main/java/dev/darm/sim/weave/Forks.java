@@ -56,6 +56,16 @@ public final class Forks {
         return tasks;
     }
 
+    /** For {@link JdkCalls}: how often a task of the JDK splits in a world. */
+    static int noParts(int real) {
+        return 0;
+    }
+
+    /** The same for the size above which it splits. */
+    static int onePart(int real) {
+        return Integer.MAX_VALUE;
+    }
+
     /** Adds methods to a class that extends {@code ForkJoinPool}, by which in a world its tasks go to the common pool. Scala's parallel collections use them. */
     static void handOver(ClassBuilder type) {
         ClassDesc pool = ClassDesc.of(ForkJoinPool.class.getName());

@@ -70,6 +70,7 @@ public final class Instances extends QueueWaits {
             Map.entry("java/util/concurrent/locks/ReentrantLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock", LOCK),
             Map.entry("java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock", LOCK),
+            Map.entry("com/sun/management/ThreadMXBean", "java/lang/management/ThreadMXBean"),
             Map.entry("com/sun/management/UnixOperatingSystemMXBean", "com/sun/management/OperatingSystemMXBean")));
 
     /** Methods that are known by themselves, whatever class they are called by, and the class that has them. */
@@ -77,8 +78,17 @@ public final class Instances extends QueueWaits {
             Map.of("fork()Ljava/util/concurrent/ForkJoinTask;", "java/util/concurrent/ForkJoinTask");
 
     /** The methods that are looked for by their names. */
-    static final List<String> NAMES =
-            List.of("fork", "wait", "notify", "notifyAll", "lastModified", "getMethods", "getDeclaredMethods");
+    static final List<String> NAMES = List.of(
+            "fork",
+            "wait",
+            "notify",
+            "notifyAll",
+            "lastModified",
+            "getMethods",
+            "getDeclaredMethods",
+            "getTotalSpace",
+            "getFreeSpace",
+            "getUsableSpace");
 
     private static final Map<String, String> TYPES = new TreeMap<>();
 

@@ -37,6 +37,14 @@ final class JdkCalls implements ClassFileTransformer {
     private static @Nullable Instrumentation installed;
 
     static {
+        waits();
+        parallelWork();
+        numbers();
+        machine();
+        change(ON_DEMAND).add(Kind.START, "<init>(Ljava/lang/String;)", "LostClasses.missed");
+    }
+
+    private static void waits() {
         change("java/util/concurrent/CyclicBarrier")
                 .add(Kind.CALL, "lock(", "Instances.lock")
                 .add(Kind.CALL_WITH_CALLER, "await(", "Meetings.awaitParties")
@@ -48,12 +56,61 @@ final class JdkCalls implements ClassFileTransformer {
         change("java/util/concurrent/Exchanger")
                 .add(Kind.BODY, "exchange(Ljava/lang/Object;)", "Meetings.exchange")
                 .add(Kind.BODY, "exchange(Ljava/lang/Object;J", "Meetings.exchangeWithin");
-        change(ON_DEMAND).add(Kind.START, "<init>(Ljava/lang/String;)", "LostClasses.missed");
+        change("java/util/concurrent/SubmissionPublisher").add(Kind.CALL, "lock(", "Instances.lock");
+        change("java/util/concurrent/SubmissionPublisher$BufferedSubscription")
+                .add(Kind.CALL, "execute(", "Meetings.publish")
+                .add(Kind.CALL, "helpAsyncBlocker(", "Meetings.helpNobody")
+                .add(Kind.CALL, "nanoTime(", "Seam$Systems.nanoTime")
+                .add(Kind.CALL, "park(", "Meetings.awaitRoom")
+                .add(Kind.CALL, "parkNanos(", "Meetings.awaitRoomFor");
+    }
+
+    /** These tasks would hand parts of themselves to threads of the JVM, as many as the real machine has cores. */
+    private static void parallelWork() {
+        change("java/util/concurrent/ConcurrentHashMap$BulkTask").add(Kind.VALUE, "batch", "Forks.noParts");
+        change("java/util/ArraysParallelSortHelpers$FJObject$Sorter").add(Kind.VALUE, "gran", "Forks.onePart");
+        for (String kind : List.of("", "Int", "Long", "Double"))
+            change("java/util/ArrayPrefixHelpers$".concat(kind).concat("CumulateTask"))
+                    .add(Kind.VALUE, "threshold", "Forks.onePart");
+    }
+
+    private static void numbers() {
+        change("java/lang/Thread$ThreadNumbering").add(Kind.BODY, "next(", "Numbering.nextThread");
+        change("java/util/concurrent/Executors$DefaultThreadFactory")
+                .add(Kind.BODY, "newThread(", "Numbering.newThread");
+        change("java/util/logging/LogRecord")
+                .add(Kind.CALL, "getAndIncrement(", "Numbering.nextRecord")
+                .add(Kind.CALL, "threadId(", "Instances.threadId");
+        change("java/rmi/server/UID")
+                .add(Kind.VALUE, "<init>()", "unique", "Numbering.uniqueOfUid")
+                .add(Kind.VALUE, "<init>()", "time", "Numbering.timeOfUid")
+                .add(Kind.VALUE, "<init>()", "count", "Numbering.countOfUid");
+    }
+
+    private static void machine() {
+        change("java/lang/ProcessHandleImpl")
+                .add(Kind.BODY, "toString(", "OwnProcess.text")
+                .add(Kind.BODY, "info(", "OwnProcess.info");
+        change("java/net/NetworkInterface")
+                .add(Kind.CALL, "getAll(", "NetworkCards.all")
+                .add(Kind.CALL, "getByName0(", "NetworkCards.named")
+                .add(Kind.CALL, "getByIndex0(", "NetworkCards.numbered")
+                .add(Kind.CALL, "getByInetAddress0(", "NetworkCards.having")
+                .add(Kind.CALL, "isUp0(", "NetworkCards.isUp")
+                .add(Kind.CALL, "isLoopback0(", "NetworkCards.isLoopback")
+                .add(Kind.CALL, "isP2P0(", "NetworkCards.isNot")
+                .add(Kind.CALL, "supportsMulticast0(", "NetworkCards.isNot")
+                .add(Kind.CALL, "getMTU0(", "NetworkCards.mtu")
+                .add(Kind.CALL, "getMacAddr0(", "NetworkCards.hardwareAddress");
     }
 
     private record Changes(List<JdkChange> all) {
         Changes add(Kind kind, String member, String standIn) {
-            all.add(new JdkChange(kind, member, standIn));
+            return add(kind, "", member, standIn);
+        }
+
+        Changes add(Kind kind, String within, String member, String standIn) {
+            all.add(new JdkChange(kind, within, member, standIn));
             return this;
         }
     }

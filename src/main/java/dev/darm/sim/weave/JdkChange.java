@@ -12,6 +12,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -21,10 +22,11 @@ import java.lang.reflect.AccessFlag;
  * A change that {@link JdkCalls} makes to a class of the JDK; outside of a world the class does what it did. The JDK cannot see this package, so it asks its
  * {@link WorldThread} for a handle of the stand-in.
  *
- * @param member how the name and the descriptor of what is meant begin, written together
+ * @param within how the name and the descriptor of the methods begin in which a call or a field is looked for
+ * @param member how the name and the descriptor of what is meant begin, written together; of a field, its name
  * @param standIn as {@link JdkCalls#standIn} takes it
  */
-record JdkChange(Kind kind, String member, String standIn) {
+record JdkChange(Kind kind, String within, String member, String standIn) {
 
     enum Kind {
         /** In place of a method of the class, with its receiver and its arguments. */
@@ -34,7 +36,9 @@ record JdkChange(Kind kind, String member, String standIn) {
         /** In place of each call of a method, with its receiver and its arguments. */
         CALL,
         /** The same, and with the object that calls behind the rest. */
-        CALL_WITH_CALLER
+        CALL_WITH_CALLER,
+        /** Is given what would be put into a field, and returns what is put there. */
+        VALUE
     }
 
     private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
@@ -62,7 +66,9 @@ record JdkChange(Kind kind, String member, String standIn) {
     boolean concerns(MethodModel method) {
         return isOfMethod()
                 ? is(method.methodName().stringValue(), method.methodType().stringValue())
-                : method.code().stream().anyMatch(code -> code.elementStream().anyMatch(this::concerns));
+                : (method.methodName().stringValue() + method.methodType().stringValue()).startsWith(within)
+                        && method.code().stream()
+                                .anyMatch(code -> code.elementStream().anyMatch(this::concerns));
     }
 
     private boolean isOfMethod() {
@@ -70,6 +76,10 @@ record JdkChange(Kind kind, String member, String standIn) {
     }
 
     private boolean concerns(CodeElement element) {
+        if (kind == Kind.VALUE)
+            return element instanceof FieldInstruction field
+                    && field.opcode() == Opcode.PUTFIELD
+                    && field.name().equalsString(member);
         return element instanceof InvokeInstruction call
                 && is(call.name().stringValue(), call.type().stringValue());
     }
@@ -98,6 +108,10 @@ record JdkChange(Kind kind, String member, String standIn) {
     private void accept(CodeBuilder code, CodeElement element) {
         if (element instanceof InvokeInstruction call && concerns(call))
             inWorld(code).ifThenElse(instead -> call(instead, taken(call)), real -> real.with(call));
+        else if (element instanceof FieldInstruction field && concerns(field))
+            inWorld(code)
+                    .ifThen(instead -> call(instead, MethodTypeDesc.of(field.typeSymbol(), field.typeSymbol())))
+                    .with(field);
         else code.with(element);
     }
 

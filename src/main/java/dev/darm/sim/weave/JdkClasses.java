@@ -1,6 +1,7 @@
 package dev.darm.sim.weave;
 
 import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -42,10 +43,14 @@ final class JdkClasses implements ClassFileTransformer {
     private static final ClassTransform MILLIS =
             ClassTransform.transformingMethodBodies(JdkClasses::readsMillis, JdkClasses::withMillisOfTheWorld);
 
+    private static final ClassTransform DATE = ClassTransform.transformingMethodBodies(
+            method -> method.methodName().equalsString("writeDateComment"), JdkClasses::withDateOfTheWorld);
+
     /** Not {@code Date}: by that the JDK checks certificates, and those of today were not valid yet when runs begin. */
     private static final Map<String, ClassTransform> CHANGES = Map.of(
             "java/time/Clock", INSTANT,
             "java/util/GregorianCalendar", MILLIS,
+            "java/util/Properties", DATE,
             "java/util/zip/ZipOutputStream", MILLIS,
             "java/util/stream/AbstractPipeline", SEQUENTIAL);
 
@@ -119,6 +124,16 @@ final class JdkClasses implements ClassFileTransformer {
         isInWorld(code).ifeq(real);
         source(code).invokeinterface(SOURCE, "millis", MethodTypeDesc.of(CD_long));
         code.goto_(end).labelBinding(real).with(element).labelBinding(end);
+    }
+
+    private static void withDateOfTheWorld(CodeBuilder code, CodeElement element) {
+        code.with(element);
+        if (element instanceof InvokeInstruction call
+                && call.owner().name().equalsString("java/util/Date")
+                && call.name().equalsString("<init>"))
+            isInWorld(code).ifThen(inWorld -> source(inWorld.dup())
+                    .invokeinterface(SOURCE, "millis", MethodTypeDesc.of(CD_long))
+                    .invokevirtual(call.owner().asSymbol(), "setTime", MethodTypeDesc.of(CD_void, CD_long)));
     }
 
     private static CodeBuilder isInWorld(CodeBuilder code) {

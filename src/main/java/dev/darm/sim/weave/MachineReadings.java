@@ -1,13 +1,25 @@
 package dev.darm.sim.weave;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.MemoryMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
+import java.nio.file.FileStore;
 
 /** The calls among {@link Instances} by which a health check or a meter asks about its process and its machine. A load below 0 says that it is not known. */
-public abstract sealed class MachineReadings extends FileDates permits QueueWaits {
+public abstract sealed class MachineReadings extends FileDates permits ThreadReadings {
+
+    /** In bytes; half of it is free. */
+    private static final long DISK = 256L << 30;
+
+    private static final int CLASSES = 10_000;
+    private static final int OPEN_FILES = 100;
+    private static final int MOST_OPEN_FILES = 65_536;
 
     MachineReadings() {}
 
@@ -99,5 +111,59 @@ public abstract sealed class MachineReadings extends FileDates permits QueueWait
 
     public static long getCollectionTime(GarbageCollectorMXBean collector) {
         return WorldThread.here() == null ? collector.getCollectionTime() : 0;
+    }
+
+    public static int getLoadedClassCount(ClassLoadingMXBean classes) {
+        return WorldThread.here() == null ? classes.getLoadedClassCount() : CLASSES;
+    }
+
+    public static long getTotalLoadedClassCount(ClassLoadingMXBean classes) {
+        return WorldThread.here() == null ? classes.getTotalLoadedClassCount() : CLASSES;
+    }
+
+    public static long getUnloadedClassCount(ClassLoadingMXBean classes) {
+        return WorldThread.here() == null ? classes.getUnloadedClassCount() : 0;
+    }
+
+    public static long getOpenFileDescriptorCount(UnixOperatingSystemMXBean system) {
+        return WorldThread.here() == null ? system.getOpenFileDescriptorCount() : OPEN_FILES;
+    }
+
+    public static long getMaxFileDescriptorCount(UnixOperatingSystemMXBean system) {
+        return WorldThread.here() == null ? system.getMaxFileDescriptorCount() : MOST_OPEN_FILES;
+    }
+
+    public static long getTotalSpace(File file) {
+        return space(file.getTotalSpace(), file, DISK);
+    }
+
+    public static long getFreeSpace(File file) {
+        return space(file.getFreeSpace(), file, DISK / 2);
+    }
+
+    public static long getUsableSpace(File file) {
+        return space(file.getUsableSpace(), file, DISK / 2);
+    }
+
+    public static long getTotalSpace(FileStore store) throws IOException {
+        return isReplaced(store) ? DISK : store.getTotalSpace();
+    }
+
+    public static long getUnallocatedSpace(FileStore store) throws IOException {
+        return isReplaced(store) ? DISK / 2 : store.getUnallocatedSpace();
+    }
+
+    public static long getUsableSpace(FileStore store) throws IOException {
+        return isReplaced(store) ? DISK / 2 : store.getUsableSpace();
+    }
+
+    /** A file that is not there has none. */
+    private static long space(long real, File file, long simulated) {
+        return WorldThread.here() == null || !file.exists() ? real : simulated;
+    }
+
+    /** That of a file system in memory, as a library makes it for a test, tells nothing of the machine. */
+    private static boolean isReplaced(FileStore store) {
+        return WorldThread.here() != null && store.getClass().getModule().isNamed();
     }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -14,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waits at a {@code CyclicBarrier}, a {@code Phaser} and an {@code Exchanger} in a world, for {@link JdkCalls}. The first two keep their own rules and state,
- * so a test may make one before its run, and arrive at it from outside.
+ * The waits at a {@code CyclicBarrier}, a {@code Phaser}, a {@code SubmissionPublisher} and an {@code Exchanger} in a world, for {@link JdkCalls}. All but the last
+ * keep their own rules and state, so a test may make one before its run, and arrive at it from outside.
  */
 final class Meetings {
 
@@ -70,6 +72,22 @@ final class Meetings {
         Phaser phaser = (Phaser) PHASER.get(node);
         int phase = (int) PHASE.get(node);
         park(() -> phaser.getPhase() != phase, nanos);
+    }
+
+    /** A publisher that was given no executor has the JVM's common pool, also one that was made before the run. */
+    static void publish(Executor executor, Runnable task) {
+        (executor == ForkJoinPool.commonPool() ? WorldForkPool.Common.POOL : executor).execute(task);
+    }
+
+    /** A publisher that waits would do what real threads have left in that pool. */
+    static void helpNobody(Executor executor, ForkJoinPool.ManagedBlocker buffer) {}
+
+    static void awaitRoom(ForkJoinPool.ManagedBlocker buffer) {
+        awaitRoomFor(buffer, Long.MAX_VALUE);
+    }
+
+    static void awaitRoomFor(ForkJoinPool.ManagedBlocker buffer, long nanos) {
+        park(buffer::isReleasable, nanos);
     }
 
     /** As {@code LockSupport} does, it returns at an interrupt and leaves the flag. */

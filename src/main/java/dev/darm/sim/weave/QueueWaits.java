@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link Instances} for queues, at which threads wait in virtual time. */
-public abstract sealed class QueueWaits extends MachineReadings permits Instances {
+public abstract sealed class QueueWaits extends ThreadReadings permits Instances {
 
     QueueWaits() {}
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that the {@link ThreadLocal}s of one simulated thread have. A few real threads carry all simulated ones of all machines, so a carrier is given these for
+ * The values that the {@link ThreadLocal}s of one simulated thread have, and its name. A few real threads carry all simulated ones of all machines, so a carrier is given these for
  * the time of a step. A step that waits keeps its carrier, and with it its values.
  */
 public final class ThreadValues {
@@ -42,6 +42,7 @@ public final class ThreadValues {
         static final VarHandle OWN = field(Thread.class.getName(), "threadLocals");
         static final VarHandle INHERITED = field(Thread.class.getName(), "inheritableThreadLocals");
         static final VarHandle INTERRUPTED = field(Thread.class.getName(), "interrupted");
+        static final VarHandle NAME = field(Thread.class.getName(), "name");
     }
 
     /** Simulated threads are numbered as they are made, in each run from the same number on. */
@@ -51,6 +52,7 @@ public final class ThreadValues {
     private static final Map<Thread, Long> OF_THREADS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private long number;
+    private String name;
     private ThreadSignals signals;
     private @Nullable Object own;
     private @Nullable Object inherited;
@@ -62,6 +64,7 @@ public final class ThreadValues {
     private ThreadValues(long number, ThreadSignals signals) {
         this.signals = signals;
         this.number = number;
+        this.name = "darm-sim-" + number;
     }
 
     static void reset() {
@@ -79,6 +82,7 @@ public final class ThreadValues {
     /** Those of a thread that was made and is not started: what it has inherited from its maker. */
     static ThreadValues of(Thread thread, ThreadSignals signals) {
         ThreadValues values = new ThreadValues(id(thread), signals);
+        values.name = thread.getName();
         values.inherited = Fields.INHERITED.get(thread);
         return values;
     }
@@ -107,6 +111,8 @@ public final class ThreadValues {
         if (carrier instanceof WorldThread ours) {
             number = ours.carry(number);
             signals = ours.carry(signals);
+            // setName would call the system twice a step
+            name = (String) Fields.NAME.getAndSet(carrier, name);
         }
         own = Fields.OWN.getAndSet(carrier, own);
         inherited = Fields.INHERITED.getAndSet(carrier, inherited);
@@ -122,7 +128,7 @@ public final class ThreadValues {
         }
     }
 
-    private static MethodHandles.Lookup within(Class<?> type) throws IllegalAccessException {
+    static MethodHandles.Lookup within(Class<?> type) throws IllegalAccessException {
         return MethodHandles.privateLookupIn(type, Objects.requireNonNull(trusted, "the agent"));
     }
 
@@ -144,7 +150,7 @@ public final class ThreadValues {
                 Thread.class.getModule(),
                 Set.of(),
                 Map.of(),
-                Map.of("java.lang", to, "java.util.concurrent", to),
+                Map.of("java.lang", to, "java.util.concurrent", to, "java.net", to),
                 Set.of(),
                 Map.of());
         trusted = (MethodHandles.Lookup) key.getMethod("lookup").invoke(null);

@@ -69,6 +69,12 @@ public class WorldThread extends Thread implements InstantSource, Function<Strin
         return JdkCalls.standIn(standIn);
     }
 
+    /** With the id of the simulated thread which it carries: its own would tell how many threads the JVM has made. */
+    @Override
+    public final String toString() {
+        return "Thread[#" + number + "," + getName() + "," + NORM_PRIORITY + ",main]";
+    }
+
     public final HeldLocks held() {
         return held;
     }
