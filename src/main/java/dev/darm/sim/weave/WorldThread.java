@@ -26,6 +26,7 @@ public class WorldThread extends Thread implements InstantSource, Function<Strin
 
     private final Surroundings surroundings;
     private final HeldLocks held = new HeldLocks();
+    private final Spins spins = new Spins();
 
     /** Those of the simulated thread which it carries, and the process of that. */
     private ThreadSignals signals = new ThreadSignals();
@@ -77,6 +78,10 @@ public class WorldThread extends Thread implements InstantSource, Function<Strin
 
     public final HeldLocks held() {
         return held;
+    }
+
+    final Spins spins() {
+        return spins;
     }
 
     final ThreadSignals signals() {
