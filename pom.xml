@@ -82,6 +82,7 @@
     <jmh.version>1.37</jmh.version>
     <commons-pool.version>2.13.1</commons-pool.version>
     <rxjava.version>3.1.9</rxjava.version>
+    <mockito.version>5.20.0</mockito.version>
     <h2.version>2.4.240</h2.version>
     <mason.version>14.0</mason.version>
 
@@ -225,6 +226,7 @@
     <!-- applications in the simulator have it -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><version>${commons-pool.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.reactivex.rxjava3</groupId><artifactId>rxjava</artifactId><version>${rxjava.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><scope>test</scope></dependency>
     <!-- what the simulator's speed is measured against; its schedule needs none of what its jar asks for -->
     <dependency>

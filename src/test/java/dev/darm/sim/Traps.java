@@ -342,9 +342,10 @@ final class Traps {
         return given;
     }
 
-    /** @param arguments {@code busy} to do other things first */
+    /** @param arguments {@code busy} to do other things first, {@code mocks} to make {@link Mocks} first */
     public static void main(String[] arguments) {
-        if (arguments.length > 0) {
+        if (List.of(arguments).contains("mocks")) System.out.println("trap mocks = " + Mocks.make());
+        if (List.of(arguments).contains("busy")) {
             run(99);
             Lottery.RANDOM.nextInt();
             List<String> words = new ArrayList<>(WORDS);

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.rmi.server.UID;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,6 +146,28 @@ class TrapsTest {
     @Test
     void aLoggerOfNoActorKnowsWhereInTheRunItLogs() {
         assertThat(fresh).containsEntry("logged", "n2");
+    }
+
+    @Test
+    void theChangesToTheJdkOutlastMocksOfItsClasses() throws IOException, InterruptedException {
+        Map<String, String> mocked = read(program("mocks"));
+
+        assertThat(mocked).containsEntry("mocks", "true").containsAllEntriesOf(fresh);
+    }
+
+    @Test
+    void outsideOfARunTheJdkTellsOfTheRealMachine() throws IOException {
+        assertThat(ProcessHandle.current())
+                .hasToString(Long.toString(ProcessHandle.current().pid()));
+        assertThat(ManagementFactory.getThreadMXBean().getAllThreadIds())
+                .contains(Thread.currentThread().threadId());
+        assertThat(new LogRecord(Level.INFO, "").getLongThreadID())
+                .isEqualTo(Thread.currentThread().threadId());
+        assertThat(new Thread(() -> {}).getName()).isNotEqualTo(new Thread(() -> {}).getName());
+        assertThat(new UID().toString()).startsWith(new UID().toString().split(":", -1)[0]);
+        assertThat(NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress())
+                        .isLoopback())
+                .isTrue();
     }
 
     @Test
