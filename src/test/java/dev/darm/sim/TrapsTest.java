@@ -192,6 +192,9 @@ class TrapsTest {
                 command.add(option);
         // it ends before the second compiler has earned what it costs, and what is compiled how must not matter
         command.add("-XX:TieredStopAtLevel=1");
+        // as on a larger machine: with two cores the JDK sorts nothing in parallel
+        if (List.of(arguments).contains("busy"))
+            command.add("-Djava.util.concurrent.ForkJoinPool.common.parallelism=4");
         command.addAll(
                 List.of("-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
         command.add(Traps.class.getName());

@@ -334,6 +334,35 @@ class LikeRealThreadsTest {
     }
 
     @Test
+    void threadsThatNobodyMeetsEndWithTheirRunAndLeaveNothingToTheNext() {
+        Exchanger<String> place = new Exchanger<>();
+        List<Waiting> waits = List.of(
+                () -> new CyclicBarrier(2).await(),
+                () -> new Phaser(2).arriveAndAwaitAdvance(),
+                () -> place.exchange("to nobody"));
+        for (int run = 0; run < 2; run++) {
+            List<Thread> carriers = new CopyOnWriteArrayList<>();
+            List<String> ends = new CopyOnWriteArrayList<>();
+            try (SimulatedCluster cluster = SimulatedCluster.named("threads")
+                    .program("n1", arguments -> {
+                        ActorSystem.create("threads");
+                        for (Waiting wait : waits)
+                            started(() -> {
+                                carriers.add(Thread.currentThread());
+                                ends.add(outcome(wait));
+                            });
+                    })
+                    .config(LOCAL)
+                    .start()) {
+                cluster.run(Duration.ofSeconds(5));
+            }
+
+            assertThat(ends).isEmpty();
+            assertThat(carriers).hasSize(3).noneMatch(Thread::isAlive);
+        }
+    }
+
+    @Test
     void aThreadOfAProcessThatHasCrashedIsNotTheOneThatIsNotified() {
         AtomicInteger woken = new AtomicInteger();
         try (SimulatedCluster cluster = SimulatedCluster.named("threads")
