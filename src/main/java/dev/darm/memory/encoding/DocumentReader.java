@@ -213,6 +213,7 @@ public final class DocumentReader {
                         .map(OuterItems::withTheirNames)
                         .toList();
         List<Passage> whole = TermEntries.named(mended).stream()
+                .map(DroppedSubjects::of)
                 .map(PlacedLines::of)
                 .map(Fragments::beside)
                 .flatMap(List::stream)

@@ -127,7 +127,7 @@ final class TermEntries {
                 : Optional.empty();
     }
 
-    private static boolean names(String term) {
+    static boolean names(String term) {
         return term.startsWith("`")
                 || OuterItems.isAName(term) && !NO_TERM.matcher(term).matches() && !Place.decides(term);
     }
