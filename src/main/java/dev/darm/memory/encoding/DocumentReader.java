@@ -209,6 +209,7 @@ public final class DocumentReader {
                         .map(OptionDefaults::of)
                         .map(Motions::of)
                         .map(LoneConditions::of)
+                        .map(Continuations::of)
                         .map(SpeakerLines::of)
                         .map(OuterItems::withTheirNames)
                         .toList();
