@@ -149,7 +149,8 @@ public final class DocumentReader {
                         uri,
                         ChatPassages.is(lines)
                                 ? ChatPassages.of(uri, lines)
-                                : Transcript.read(lines, all -> PlainPassages.of(uri, all)),
+                                : CopiedChat.read(uri, lines)
+                                        .orElseGet(() -> Transcript.read(lines, all -> PlainPassages.of(uri, all))),
                         lines,
                         time);
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);

@@ -1,0 +1,249 @@
+package dev.darm.memory.encoding;
+
+import dev.darm.memory.claim.Passage;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A chat that was copied from the window of Slack, Teams or Discord: a name and a time on one line or on two, and the words below them. A timetable and a diary look the
+ * same, so there must be several people who take turns, speak of themselves, and do not keep to round times.
+ */
+final class CopiedChat {
+
+    private static final int FEWEST = 3;
+
+    /** So many lines that are not blank may stand above the first message: the name of the channel, a day. */
+    private static final int LONGEST_PREAMBLE = 5;
+
+    /** Of a message in the mean, with its head and blank lines. */
+    private static final int MOST_LINES = 15;
+
+    private static final int LONGEST_HEAD = 120;
+
+    private static final String WEEKDAY = "(?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day";
+    private static final String NEAR_DAY = "(?:Today|Yesterday|" + WEEKDAY + ")";
+    private static final String MONTH = "(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\\p{Ll}{0,6}+";
+    private static final String IN_WORDS =
+            "(?:" + MONTH + " \\d{1,2}(?:st|nd|rd|th)?|\\d{1,2}(?:st|nd|rd|th)? " + MONTH + ")(?:,? \\d{4})?";
+
+    private static final String WHEN =
+            "(?:(?<day>" + NEAR_DAY + "|" + IN_WORDS + "|\\d{1,4}[-/.]\\d{1,2}(?:[-/.]\\d{1,4})?),? (?:at )?)?"
+                    + "(?<hour>[01]?\\d|2[0-3]):(?<minute>[0-5]\\d)(?: ?(?<half>[AaPp])[Mm])?";
+
+    /** Words of a message that may stand before a time. */
+    private static final String NO_NAME = "(?!(?i:" + NEAR_DAY
+            + "|tomorrow|tonight|maybe|around|about|at|by|until|before|after|from|say|ok|okay|yes|no|sure|thanks|done)\\b)";
+
+    private static final String BEHIND_A_NAME = "(?: \\([^():]{1,40}\\))?(?: APP| BOT)?";
+
+    /** A name, or a nickname of one word. */
+    private static final String WHO = NO_NAME
+            + "(?<name>\\p{L}[\\p{L}\\d_.'\u2019-]{1,31}+(?:,? (?:v[ao]n |de[nr]? ){0,2}\\p{Lu}[\\p{L}.'\u2019-]{0,30}+){0,3}?)"
+            + BEHIND_A_NAME;
+
+    /** Where the time is plainly that of a head, any few words are a name: else the message would be taken for the last author's. */
+    private static final String ANYBODY = NO_NAME + "(?<name>[^:?]{1,50}?)" + BEHIND_A_NAME;
+
+    private static final Pattern NAME = Pattern.compile(WHO);
+    private static final Pattern ANY_NAME = Pattern.compile(ANYBODY);
+    private static final Pattern TIME = Pattern.compile("(?:\u2014 )?\\[?" + WHEN + "]?");
+
+    /** As Discord, Teams and Slack have them. A blank and a bare time behind a name are those of a {@link Transcript}, which counts from its beginning. */
+    private static final List<Pattern> IN_ONE_LINE = List.of(
+            Pattern.compile(ANYBODY + " \u2014 " + WHEN),
+            Pattern.compile("\\[" + WHEN + "] " + ANYBODY),
+            Pattern.compile(WHO + ",? (?!\\[?\\d{1,2}:\\d\\d]?$)\\[?" + WHEN + "]?"));
+
+    /** The line between two days. */
+    private static final Pattern DIVIDER = Pattern.compile(NEAR_DAY + "|(?:" + WEEKDAY + ",? )?" + IN_WORDS);
+
+    private static final Pattern IN_FIGURES = Pattern.compile("(\\d{1,2})([-/.])(\\d{1,2})\\2(\\d{2}|\\d{4})");
+
+    /** Lines that the window shows around the words. */
+    private static final Pattern FURNITURE = Pattern.compile(
+            "\\d{1,3} repl(?:y|ies)|Last reply .*|View thread|\\(edited\\)|Edited|(?::[\\w+-]{1,40}:)++|(?:like|heart|laugh) \\d{1,3}");
+
+    private static final Pattern PERSONAL =
+            Pattern.compile("(?i)\\b(?:i|my|me|we|you|thanks|ich|wir|du|danke|je|merci|yo|gracias)\\b");
+
+    /**
+     * @param from the index of its first line
+     * @param to that behind its last
+     */
+    private record Head(String name, MatchResult time, int from, int to) {}
+
+    private final List<String> lines;
+    private final List<Head> heads = new ArrayList<>();
+
+    private CopiedChat(List<String> source, boolean timeAbove) {
+        lines = source;
+        int above = 0;
+        for (int at = 0; at < lines.size() && above <= LONGEST_PREAMBLE; at++) {
+            Optional<Head> head = head(at, timeAbove);
+            if (head.isPresent()) {
+                heads.add(head.get());
+                at = head.get().to() - 1;
+            } else if (heads.isEmpty() && !lines.get(at).isBlank()) {
+                above++;
+            }
+        }
+    }
+
+    /** The passages of {@code lines}; empty where they are no such chat. */
+    static Optional<List<Passage>> read(String uri, List<String> lines) {
+        // a chat keeps to one order; in the wrong one what was said passes for names, of which few come again
+        return Stream.of(new CopiedChat(lines, false), new CopiedChat(lines, true))
+                .filter(CopiedChat::isOne)
+                .max(Comparator.comparingLong(one -> one.heads.size() - one.people()))
+                .map(one -> one.passages(uri));
+    }
+
+    /** The line at {@code at} as a head would have it; empty where it can be none. */
+    private String line(int at) {
+        return at < lines.size() && lines.get(at).length() <= LONGEST_HEAD
+                ? Texts.folded(lines.get(at).replace('\u202F', ' ')).strip()
+                : "";
+    }
+
+    private Optional<Head> head(int at, boolean timeAbove) {
+        // the line below a head is what was said
+        if (!heads.isEmpty() && heads.getLast().to() == at && !lines.get(at).contains(":")) return Optional.empty();
+        String first = line(at);
+        for (Pattern form : IN_ONE_LINE) {
+            Matcher both = form.matcher(first);
+            if (both.matches()) return Optional.of(new Head(both.group("name"), both.toMatchResult(), at, at + 1));
+        }
+        int second = line(at + 1).equals("\u2014") ? at + 2 : at + 1;
+        Matcher time = TIME.matcher(timeAbove ? first : line(second));
+        if (!time.matches()) return Optional.empty();
+        boolean bare = time.group("half") == null && time.group("day") == null;
+        // Slack has a bare time before a further message of the same author
+        if (bare && !heads.isEmpty() && heads.getLast().time().group("half") != null) return Optional.empty();
+        Matcher name = (bare ? NAME : ANY_NAME).matcher(timeAbove ? line(second) : first);
+        return name.matches()
+                ? Optional.of(new Head(name.group("name"), time.toMatchResult(), at, second + 1))
+                : Optional.empty();
+    }
+
+    private boolean isOne() {
+        if (heads.size() < FEWEST || lines.size() > MOST_LINES * heads.size()) return false;
+        int personal = 0;
+        for (int at = 0; at < heads.size(); at++)
+            if (lines.subList(heads.get(at).to(), end(at)).stream().anyMatch(PERSONAL.asPredicate())) personal++;
+        long round = heads.stream()
+                .filter(head -> Integer.parseInt(head.time().group("minute")) % 5 == 0)
+                .count();
+        return people() > 1 && people() < heads.size() && 3 * personal >= heads.size() && 4 * round <= 3 * heads.size();
+    }
+
+    private long people() {
+        return heads.stream().map(Head::name).distinct().count();
+    }
+
+    /** The index behind the last line of the message with that number. */
+    private int end(int message) {
+        return message + 1 < heads.size() ? heads.get(message + 1).from() : lines.size();
+    }
+
+    private List<Passage> passages(String uri) {
+        List<String> preamble = lines.subList(0, heads.getFirst().from());
+        List<Passage> passages = new ArrayList<>(PlainPassages.of(uri, preamble));
+        ChatPassages reader = ChatPassages.ofMessages(uri);
+        boolean dayFirst = isDayFirst();
+        // the day in the file's name is that of all messages only where the chat names no other
+        Optional<LocalDate> day = NoteDate.named(uri)
+                .filter(_ -> heads.stream().allMatch(head -> head.time().group("day") == null));
+        for (int at = 0; at < preamble.size(); at++)
+            if (DIVIDER.matcher(line(at)).matches()) day = inWords(line(at));
+        for (int number = 0; number < heads.size(); number++) {
+            Head head = heads.get(number);
+            String written = head.time().group("day");
+            Optional<LocalDate> own = written == null ? day : day(written, dayFirst);
+            int end = end(number);
+            // a day right below the head is what was said
+            int last = BlockMarks.beforeBlank(lines, end);
+            if (last > head.to()
+                    && number + 1 < heads.size()
+                    && DIVIDER.matcher(line(last)).matches()) {
+                day = inWords(line(last));
+                end = last;
+            }
+            RecordedMessage message = new RecordedMessage(
+                    head.name(), words(head.to(), end), own.map(date -> date.atTime(clock(head.time()))));
+            passages.addAll(reader.said(message, Math.min(BlockMarks.behindBlank(lines, head.to()), end) + 1));
+        }
+        return passages;
+    }
+
+    private String words(int from, int to) {
+        List<String> said = new ArrayList<>();
+        for (int at = from; at < to; at++) {
+            boolean counts = line(at).matches("\\d{1,3}") && line(at - 1).startsWith(":");
+            boolean further =
+                    at > from && at + 1 < to && !line(at + 1).isEmpty() && line(at).matches("\\d{1,2}:\\d\\d");
+            if (!counts
+                    && !further
+                    && !FURNITURE.matcher(line(at)).matches()
+                    && !lines.get(at).isBlank()) said.add(lines.get(at).strip());
+        }
+        // the end of a line ends a sentence, which folding would hide
+        return String.join("\n", said).replaceAll("(?<=[\\p{L}\\d])\n(?=\\p{Lu})", ". ");
+    }
+
+    /** A number beyond 12 tells it; else months come first with strokes and a clock of twelve hours. */
+    private boolean isDayFirst() {
+        boolean american = false;
+        for (Head head : heads) {
+            Matcher date = IN_FIGURES.matcher(String.valueOf(head.time().group("day")));
+            if (!date.matches()) continue;
+            if (Integer.parseInt(date.group(1)) > 12) return true;
+            if (Integer.parseInt(date.group(3)) > 12) return false;
+            american |= date.group(2).equals("/") && head.time().group("half") != null;
+        }
+        return !american;
+    }
+
+    /** Empty without a year, and for "Today": nothing says when the chat was copied. */
+    private static Optional<LocalDate> day(String written, boolean dayFirst) {
+        Matcher date = IN_FIGURES.matcher(written);
+        if (!date.matches()) return inWords(written);
+        int year = Integer.parseInt(date.group(4));
+        return date(
+                year < 100 ? 2000 + year : year,
+                Integer.parseInt(date.group(dayFirst ? 3 : 1)),
+                Integer.parseInt(date.group(dayFirst ? 1 : 3)));
+    }
+
+    private static Optional<LocalDate> inWords(String written) {
+        return NamedDate.in(written).stream()
+                .filter(date -> date.year() > 0)
+                .findFirst()
+                .flatMap(date -> date(date.year(), date.month().getValue(), date.day()));
+    }
+
+    private static Optional<LocalDate> date(int year, int month, int day) {
+        try {
+            return Optional.of(LocalDate.of(year, month, day));
+        } catch (DateTimeException e) {
+            // no day of the calendar: the message has its author only
+            return Optional.empty();
+        }
+    }
+
+    private static LocalTime clock(MatchResult time) {
+        int hour = Integer.parseInt(time.group("hour"));
+        String half = time.group("half");
+        return LocalTime.of(
+                half == null ? hour : hour % 12 + (half.equalsIgnoreCase("p") ? 12 : 0),
+                Integer.parseInt(time.group("minute")));
+    }
+}

@@ -1,0 +1,101 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CopiedChatTest {
+
+    /** @param head a format of name and minute */
+    private static String chat(String head) {
+        return head.formatted("Ivo Renshaw", 14) + "\nI moved the backup.\n\n"
+                + head.formatted("mila_b", 16) + "\nThanks. The key is with me.\n\n"
+                + head.formatted("Ivo Renshaw", 21) + "\nI will order a switch.\n";
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s\n10:%d AM",
+                "%s\n  10:%d",
+                "%s  10:%d\u202FAM",
+                "%s  [10:%d AM]",
+                "%s \u2014 Today at 10:%d AM",
+                "%s\n \u2014 \nYesterday at 10:%d",
+                "%s \u2014 10:%d",
+                "[10:%2$d AM] %1$s",
+                "10:%2$d\n%1$s",
+                "10:%2$d AM\n%1$s"
+            })
+    void eachMessageHasItsAuthor(String head) {
+        assertThat(ReadClaims.texts("note.txt", chat(head)))
+                .containsExactly(
+                        "Ivo Renshaw: I moved the backup.",
+                        "mila_b: Thanks\u2024 The key is with me.",
+                        "Ivo Renshaw: I will order a switch.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s \u2014 3/4/2026 2:%d PM",
+                "[04.03.26 14:%2$d] %1$s",
+                "%s Mar 4th, 2026 at 2:%d PM",
+                "%s 2026-03-04 14:%d"
+            })
+    void aMessageWithADayHasItsTime(String head) {
+        assertThat(ReadClaims.placed("note.txt", chat(head)))
+                .startsWith("2 [Ivo Renshaw \u203A 2026-03-04 14:14] Ivo Renshaw: I moved the backup.");
+    }
+
+    @Test
+    void anOddNameBeginsAMessageAndATimeThatWasSaidDoesNot() {
+        String chat = chat("%s\n10:%d AM") + "\nthe real una [ops]\n10:44 AM\nI can come\nMaybe 11:30 AM\n";
+
+        assertThat(ReadClaims.texts("note.txt", chat))
+                .endsWith("Ivo Renshaw: I will order a switch.", "the real una [ops]: I can come\u2024 Maybe 11:30 AM");
+    }
+
+    @Test
+    void whatTheWindowShowsAroundTheWordsIsLeftOut() {
+        String chat = """
+                Wednesday, March 4th, 2026
+                Ivo Renshaw
+                  9:14 AM
+                I moved the backup
+                :tada:
+                2
+                3 replies
+                Last reply 2 days ago
+                Mila Berg
+                  9:16 AM
+                Thanks
+                9:17
+                The key is with me.
+                Thursday, March 5th, 2026
+                Ivo Renshaw
+                  8:02 AM
+                I ordered a switch.
+                """;
+
+        assertThat(ReadClaims.placed("note.txt", chat))
+                .endsWith(
+                        "4 [Ivo Renshaw \u203A 2026-03-04 09:14] Ivo Renshaw: I moved the backup",
+                        "11 [Mila Berg \u203A 2026-03-04 09:16] Mila Berg: Thanks. The key is with me.",
+                        "17 [Ivo Renshaw \u203A 2026-03-05 08:02] Ivo Renshaw: I ordered a switch.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Yoga\n9:00 AM\nWe stretch.\n\nChoir\n10:30 AM\nYou sing.\n\nYoga\n5:15 PM\nWe rest.",
+                "Monday\n9:14\nI ran.\n\nTuesday\n9:22\nI swam.\n\nMonday\n9:31\nI slept.",
+                "Celle\n9:14\nPlatform 2\n\nUelzen\n9:42\nPlatform 1\n\nCelle\n10:31\nPlatform 3"
+            })
+    void aTimetableOrADiaryIsNoChat(String text) {
+        assertThat(CopiedChat.read("note.txt", List.of(text.split("\n")))).isEmpty();
+    }
+}
