@@ -8,9 +8,11 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +105,10 @@ final class ChatPassages {
     private static final Pattern QUESTION =
             Pattern.compile("((?:[^.!?\\n]|(?<=[\\p{Ll}\\d])\\.(?=[\\p{Ll}\\d])){3,160}+\\?)(?![\\w%&-]++=)");
 
+    /** Beside names, the words of a question that only asks for an answer to the one before. */
+    private static final Set<String> CALLING = StopWords.words(
+            "anyone anybody someone somebody nobody else hello ping guys folks and or you what how about any ideas thoughts please");
+
     private static final Pattern MESSAGE_TIME = Pattern.compile("\u203A \\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}$");
     private static final int FEWEST = 3;
     private static final int LOOKED_AT = 60;
@@ -121,6 +127,12 @@ final class ChatPassages {
 
     /** The last question of each author. */
     private final Map<String, String> questions = new HashMap<>();
+
+    /** That of each author's last message; empty where it has none. */
+    private final Map<String, String> lastAsked = new HashMap<>();
+
+    /** The words of the names of those who write, in lower case. */
+    private final Set<String> names = new HashSet<>();
 
     private String author = "";
     private String time = "";
@@ -194,6 +206,12 @@ final class ChatPassages {
     static List<Passage> within(String uri, List<String> lines, int first, Optional<LocalDate> day) {
         ChatPassages reading = new ChatPassages(uri, order(lines));
         reading.day = day;
+        // who is called on may not have written yet
+        for (String line : lines)
+            logged(line)
+                    .map(head -> head.group(7))
+                    .or(() -> message(line).map(head -> head.group(8)))
+                    .ifPresent(name -> reading.names.addAll(Assertion.words(name)));
         for (int i = 0; i < lines.size(); i++) reading.take(lines.get(i), first + i);
         reading.end();
         return reading.passages;
@@ -295,6 +313,7 @@ final class ChatPassages {
 
     private void begin(String name, String clock, String said, int number) {
         author = name.strip();
+        names.addAll(Assertion.words(author));
         time = day.map(LocalDate::toString).orElse("") + clock;
         line = number;
         text.append(NOTHING.matcher(said.strip()).matches() ? "" : said);
@@ -371,11 +390,32 @@ final class ChatPassages {
         else heading.add(time);
         for (Pieces.Piece piece : Pieces.of(new NoteDate(day, true).resolve(whole), line))
             passages.add(new Passage(uri, piece.line(), Headings.join(heading), piece.text(), Optional.empty()));
-        Matcher question = QUESTION.matcher(said);
-        asked = "";
-        while (question.find()) asked = question.group(1).strip();
+        asked = question(said, lastAsked.getOrDefault(author, ""));
+        lastAsked.put(author, asked);
         if (!asked.isEmpty()) questions.put(author, asked);
         asker = author;
+    }
+
+    /**
+     * The last question in {@code said}; empty where it has none. One that only calls on somebody, "tom?", stands for the question before it.
+     *
+     * @param before that of its author's last message
+     */
+    private String question(String said, String before) {
+        String last = "";
+        boolean calls = false;
+        for (Matcher question = QUESTION.matcher(said); question.find(); ) {
+            String words = question.group(1).strip();
+            String earlier = last.isEmpty() && question.start() == 0 ? before : last;
+            // in a row of names some may never write
+            calls = onlyCalls(words) || calls && words.indexOf(' ') < 0;
+            last = calls && !earlier.isEmpty() ? earlier : words;
+        }
+        return last;
+    }
+
+    private boolean onlyCalls(String question) {
+        return Assertion.words(question).stream().allMatch(word -> names.contains(word) || CALLING.contains(word));
     }
 
     /** Without the questions at its end, which would make all of it one; as it is where it only asks. */
