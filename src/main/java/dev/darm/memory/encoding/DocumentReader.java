@@ -185,7 +185,8 @@ public final class DocumentReader {
                 .orElse(facts);
     }
 
-    private static Reading prose(String uri, List<Passage> passages, List<String> lines, Instant time) {
+    private static Reading prose(String uri, List<Passage> read, List<String> lines, Instant time) {
+        List<Passage> passages = Motions.withResults(read);
         List<Passage> mended =
                 Examples.kept(passages.stream()
                                 .map(SecretsInCode::withheld)
