@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, or {@code .txt} with its marks), that of Jira, Confluence and Redmine ({@code .textile}, {@code .confluence}, {@code .jira}, or {@code .txt} with its headings), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, {@code .mw}, {@code .wikitext}, or {@code .txt} with its marks), that of Jira, Confluence and Redmine ({@code .textile}, {@code .confluence}, {@code .jira}, or {@code .txt} with its headings), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -325,7 +325,7 @@ public final class DocumentReader {
             if (name.endsWith(".org") && OrgMode.is(lines)) return ORG;
             if (name.matches(".*\\.(?:textile|confluence|jira)")
                     || name.matches(".*\\.(?:txt|wiki)") && JiraText.is(lines) && !ChatPassages.is(lines)) return JIRA;
-            if (name.endsWith(".wiki") || name.endsWith(".mediawiki")) return WIKI;
+            if (name.matches(".*\\.(?:wiki|mediawiki|mw|wikitext)")) return WIKI;
             if (name.endsWith(".tex")) return LATEX;
             if (name.endsWith(".csv") || name.endsWith(".tsv")) return CSV;
             if (name.endsWith(".yaml") || name.endsWith(".yml")) return YAML;

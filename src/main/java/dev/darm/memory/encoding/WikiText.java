@@ -1,15 +1,15 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.encoding.WikiTemplates.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The text of MediaWiki as Markdown, line by line, so that numbers hold: headings, lists, tables, code, links and the fields of an infobox. Pictures, references and other templates are left out. */
+/** The text of MediaWiki as Markdown, line by line, so that numbers hold: headings, lists, tables, code, links and the fields of an infobox. Pictures and references are left out, and so are most {@linkplain WikiTemplates templates}. */
 final class WikiText {
 
     /** A longer line is taken as it is. */
@@ -25,34 +25,41 @@ final class WikiText {
 
     private static final Pattern NO_TEXT = Pattern.compile(
             "(?i)\\[\\[(?:File|Image|Category):(?:[^\\[\\]]{1,500}+|\\[\\[[^\\[\\]]{0,200}]]){1,20}]]|<ref[^>]{0,200}/>|<ref[^>]{0,200}>.{0,2000}?</ref>|__[A-Z]+__|</?nowiki>");
-    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^|{}]{1,100}(?:\\|([^{}]{0,1000}))?}}");
-
-    private static final Pattern BOX = Pattern.compile(
-            "(?i)\\{\\{ *+(?:warning|caution|danger|important|note|notice|info|hint|tip)(?: ?box)? *+\\|");
-
-    /** The names that the words in such a box have, where they have one. */
-    private static final Pattern OF_A_BOX = Pattern.compile("(?i)(^|\\|) *+(?:text|content|message|[1-9]) *+= *+");
 
     private static final Pattern PAGE = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,300}\\|)?([^\\[\\]]{1,300})]]");
     private static final Pattern LINK =
             Pattern.compile("\\[((?:https?|ftp|mailto):[^\\s\\]]{1,1000})(?: ([^\\]]{1,300}))?]");
     private static final Pattern EMPHASIS = Pattern.compile("'{2,5}");
 
-    /** Bold print, an outward link and a table, as neither DokuWiki, AsciiDoc nor Markdown have them. */
+    /** Bold print, an outward link, a table, a reference, a category and a picture, as neither DokuWiki, AsciiDoc nor Markdown have them. */
     private static final Pattern OWN_MARK =
-            Pattern.compile("'''[^']{1,300}'''|(?<!\\[)\\[https?://[^\\s\\]]{1,1000} [^\\]]{1,300}](?![(\\]])|^\\{\\|");
+            Pattern.compile("'''[^']{1,300}'''|(?<!\\[)\\[https?://[^\\s\\]]{1,1000} [^\\]]{1,300}](?![(\\]])|^\\{\\|"
+                    + "|</ref>|<references ?/>|\\[\\[(?:Category|File):|^__(?:NO)?TOC__");
 
     private static final int LOOKED_AT = 400;
+    private static final int DEEPEST = 6;
+    private static final int MOST_INNER_TABLES = 3;
     private static final String INSIDE = "  ";
 
     private final List<String> lines;
     private final List<String> plain = new ArrayList<>();
 
-    /** How many templates are open. */
-    private int open;
+    /** The templates that are open, the outermost first. */
+    private final List<Kind> open = new ArrayList<>();
+
+    /** By how many levels: the title of a page is the name of its file, so headings of the first level are sections below that. */
+    private final int lowered;
 
     private WikiText(List<String> lines) {
-        this.lines = lines;
+        this.lines = WikiTemplates.joined(lines);
+        this.lowered = lines.stream().anyMatch(WikiText::isOfTheFirstLevel) ? 1 : 0;
+    }
+
+    private static boolean isOfTheFirstLevel(String line) {
+        Matcher heading = HEADING.matcher(line.stripTrailing());
+        return line.length() <= LONGEST_LINE
+                && heading.matches()
+                && heading.group(1).length() == 1;
     }
 
     /** Whether {@code lines} are such text, whatever their file is called: they have a mark of its own, and a heading or a link to a page. */
@@ -81,28 +88,40 @@ final class WikiText {
         if (text.length() > LONGEST_LINE) plain.add(text);
         else if (text.startsWith("{|")) table(at);
         else if (code.matches()) code(at, code);
-        else if (open > 0 || text.startsWith("{{") && opened(text) > 0) plain.add(inTemplate(text));
+        else if (!open.isEmpty() || text.startsWith("{{") && WikiTemplates.opened(text) > 0)
+            plain.add(inTemplate(text));
         else plain.add(line(line));
-    }
-
-    private static int opened(String text) {
-        return text.split("\\{\\{", -1).length - text.split("}}", -1).length;
     }
 
     /** A heading ends one that nobody closed. */
     private String inTemplate(String text) {
-        open = HEADING.matcher(text).matches() ? 0 : Math.max(0, open + opened(text));
-        if (text.startsWith("{{") || text.equals("}}")) return "";
-        String said = open == 0 ? Texts.withoutClosing(text, "}") : text;
+        if (HEADING.matcher(text).matches()) open.clear();
+        int more = WikiTemplates.opened(text);
+        Kind kind = open.isEmpty() ? Kind.OTHER : open.getLast();
+        String said = text;
+        if (more > 0 && text.startsWith("{{")) {
+            kind = WikiTemplates.kind(text);
+            said = kind == Kind.BOX ? WikiTemplates.inBox(text) : "";
+        }
+        for (; more > 0; more--) open.add(kind);
+        for (; more < 0 && !open.isEmpty(); more++) {
+            open.removeLast();
+            int closing = said.lastIndexOf("}}");
+            if (closing >= 0) said = said.substring(0, closing) + said.substring(closing + 2);
+        }
+        if (kind == Kind.UNSEEN) return "";
+        if (kind == Kind.BOX) return line(said.startsWith("|") ? WikiTemplates.inBox(said) : said);
         Matcher field = FIELD.matcher(said);
-        if (field.matches()) return "- " + field.group(1).strip().replace('_', ' ') + ": " + inline(field.group(2));
-        return said.startsWith("|") ? "" : line(said);
+        if (!field.matches()) return said.startsWith("|") ? "" : line(said);
+        // without a value it would lead in what follows
+        String value = inline(field.group(2));
+        return value.isEmpty() ? "" : "- " + field.group(1).strip().replace('_', ' ') + ": " + value;
     }
 
-    private static String line(String line) {
+    private String line(String line) {
         Matcher heading = HEADING.matcher(line);
         if (heading.matches())
-            return "#".repeat(Math.max(2, heading.group(1).length())) + " " + inline(heading.group(2));
+            return "#".repeat(Math.min(DEEPEST, heading.group(1).length() + lowered)) + " " + inline(heading.group(2));
         Matcher item = ITEM.matcher(line);
         if (!item.matches())
             return line.startsWith(" ") && !line.isBlank() ? "`" + line.strip().replace('`', '\'') + "`" : inline(line);
@@ -178,11 +197,25 @@ final class WikiText {
     private record Cell(StringBuilder text, String attributes) {}
 
     private void table(int at) {
+        List<String> table = new ArrayList<>();
+        int end = table(at, 0, table);
+        plain.addAll(TableLines.filling(table, Math.min(lines.size(), end + 1) - at));
+    }
+
+    /**
+     * Adds the table that begins at {@code at} to {@code read}, and behind it those within its cells, for which Markdown has no room there.
+     *
+     * @param depth within how many others it stands
+     * @return the index of its last line
+     */
+    private int table(int at, int depth, List<String> read) {
         List<List<String>> rows = new ArrayList<>();
+        List<String> inner = new ArrayList<>();
         TableGrid grid = new TableGrid();
         List<Cell> cells = new ArrayList<>();
         boolean marked = false;
         boolean unmarked = false;
+        boolean inHead = false;
         boolean ended = false;
         String caption = "";
         int end = at;
@@ -190,9 +223,14 @@ final class WikiText {
             String line = ++end < lines.size() ? lines.get(end).strip() : "|}";
             ended = line.startsWith("|}");
             if (line.startsWith("|+")) caption = cell(line.substring(2)).text().toString();
-            else if (!ended && !line.startsWith("|-")) {
+            else if (line.startsWith("{|") && depth < MOST_INNER_TABLES) {
+                inner.add("");
+                end = table(end, depth + 1, inner);
+            } else if (!ended && !line.startsWith("|-")) {
+                // the words of a cell may begin below its bar
+                inHead = line.startsWith("!") || !line.startsWith("|") && (inHead || cells.isEmpty());
                 marked |= rows.isEmpty() && line.startsWith("!");
-                unmarked |= rows.isEmpty() && line.startsWith("|") && !line.equals("|");
+                unmarked |= rows.isEmpty() && !inHead && !line.isEmpty() && !line.equals("|");
                 cells(line, cells);
             } else if (!cells.isEmpty()) {
                 cells.forEach(cell -> TableLines.add(grid, cell.text().toString(), cell.attributes()));
@@ -202,19 +240,31 @@ final class WikiText {
         }
         // a first row with one head names only itself
         boolean headed = marked ? !unmarked : !rows.isEmpty() && TableLines.namesColumns(rows.getFirst());
-        List<String> table = new ArrayList<>(TableLines.of(rows, headed));
-        int room = Math.min(lines.size(), end + 1) - at;
+        List<String> table = TableLines.of(rows, headed);
+        int room = Math.min(lines.size(), end + 1) - at - inner.size();
         // a lead-in says more: "These fares no longer apply:"
-        if (!caption.isBlank() && !isLedIn() && table.size() + 2 <= room) table.addAll(0, List.of("", caption));
-        plain.addAll(TableLines.filling(table, room));
+        if (!caption.isBlank() && !isLedIn() && table.size() + 2 <= room) read.addAll(List.of("", caption));
+        read.addAll(table);
+        read.addAll(inner);
+        return end;
     }
 
     private static void cells(String line, List<Cell> cells) {
-        if (!line.startsWith("|") && !line.startsWith("!")) {
-            if (!cells.isEmpty()) cells.getLast().text().append(' ').append(inline(line));
-            return;
+        if (line.startsWith("|") || line.startsWith("!"))
+            for (String written : line.substring(1).split("\\|\\||!!", -1)) cells.add(cell(written));
+        else if (!cells.isEmpty()) goOn(cells.getLast().text(), line);
+    }
+
+    /** The items of a list in a cell lose their marks, and are parted by commas. */
+    private static void goOn(StringBuilder cell, String line) {
+        Matcher item = ITEM.matcher(line);
+        String words = inline(item.matches() ? item.group(2) : line);
+        if (words.isEmpty()) return;
+        if (item.matches() && !cell.isEmpty()) {
+            if (cell.charAt(cell.length() - 1) == '.') cell.setLength(cell.length() - 1);
+            if (!cell.isEmpty() && ",;:?!".indexOf(cell.charAt(cell.length() - 1)) < 0) cell.append(',');
         }
-        for (String written : line.substring(1).split("\\|\\||!!", -1)) cells.add(cell(written));
+        cell.append(cell.isEmpty() ? "" : " ").append(words);
     }
 
     private static Cell cell(String written) {
@@ -223,41 +273,11 @@ final class WikiText {
         return new Cell(new StringBuilder(inline(has ? styled.group(2) : written)), has ? styled.group(1) : "");
     }
 
-    /** Of a template its values without a name stay, the words in its box, and the yes or no that one stands for. */
     private static String inline(String written) {
         if (written.length() > LONGEST_LINE) return written;
         String text = PAGE.matcher(NO_TEXT.matcher(written).replaceAll("")).replaceAll("$1");
         text = LINK.matcher(text)
                 .replaceAll(link -> Matcher.quoteReplacement(link.group(link.group(2) == null ? 1 : 2)));
-        text = TEMPLATE.matcher(text.contains("{{") ? withNumbers(text) : text)
-                .replaceAll(one -> Matcher.quoteReplacement(
-                        one.group(1) == null
-                                ? one.group().matches("(?i)..(?:yes|no|partial)..")
-                                        ? one.group().replaceAll("[{}]", "")
-                                        : ""
-                                : values(one)
-                                        .replaceAll("(?:^|\\|)[\\w -]{1,40}=[^|]*", "")
-                                        .replace('|', ' ')));
-        return EMPHASIS.matcher(text).replaceAll("").strip();
-    }
-
-    private static String values(MatchResult template) {
-        return BOX.matcher(template.group()).lookingAt()
-                ? OF_A_BOX.matcher(template.group(1)).replaceAll("$1")
-                : template.group(1);
-    }
-
-    /** The templates that are part of a number, whose values would only join its digits. */
-    private static String withNumbers(String text) {
-        return text.replaceAll("(?i)\\{\\{s?frac\\|(\\d+)\\|(\\d+)\\|(\\d+)}}", "$1 $2/$3")
-                .replaceAll("(?i)(?<=\\d)(?=\\{\\{s?frac\\|)", " ")
-                .replaceAll("(?i)\\{\\{s?frac\\|(\\d+)\\|(\\d+)}}", "$1/$2")
-                .replaceAll("(?i)\\{\\{s?frac\\|(\\d+)}}", "1/$1")
-                .replaceAll("(?i)\\{\\{e\\|(-?\\d+)}}", "e$1")
-                .replaceAll("(?i)\\{\\{minus}}", "-")
-                .replaceAll(
-                        "(?i)\\{\\{(?:convert|cvt)\\|([-\\d.,]+)\\|([a-z][^|}]*)(?:\\|(?![-\\d.,]+\\|[a-z]+[|}])[^{}]*)?}}",
-                        "$1 $2")
-                .replaceAll("(?<=\\d)(?=\\{\\{[^|{}]+\\|\\d)", " ");
+        return EMPHASIS.matcher(WikiTemplates.replaced(text)).replaceAll("").strip();
     }
 }
