@@ -56,6 +56,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern MINUTES =
             Pattern.compile("(?i).{0,60}\\b(?:minutes|protokoll)\\b.{0,80} (?:on|for|am)");
 
+    private static final Pattern UNRELEASED =
+            Pattern.compile("(?i)\\[?(?:unreleased|not yet released|(?:upcoming|next) (?:release|version))\\b");
+
     /** The line of a letter that has its date: "Husum, 2 October 2026". */
     private static final Pattern DATELINE =
             Pattern.compile("(?:[^.!?:|]{1,60},\\s+)?(?:le\\s+|den\\s+)?[\\p{L}\\d., ]{8,25}\\d");
@@ -108,11 +111,25 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             if (lines.get(i).isBlank()) continue;
             seen++;
             String line = lines.get(i);
+            if (beginsReleases(lines, i)) break;
             named = BlockMarks.heading(line)
                     .flatMap(heading -> in(heading.text()).or(() -> inWords(heading.text())))
                     .or(() -> dateline(line));
         }
         return named.isPresent() ? new NoteDate(named, true) : new NoteDate(front.date(), false);
+    }
+
+    /** Whether the line at {@code at} heads what is not released yet, or one release of several: a date from there on is that of its own section alone. */
+    private static boolean beginsReleases(List<String> lines, int at) {
+        return headsChanges(lines.get(at)) && lines.stream().skip(at + 1L).anyMatch(NoteDate::headsChanges);
+    }
+
+    private static boolean headsChanges(String line) {
+        return BlockMarks.heading(line)
+                .map(heading -> MarkdownInline.plain(heading.text()).strip())
+                .filter(words -> UNRELEASED.matcher(words).lookingAt()
+                        || ReleaseNotes.version(words).isPresent())
+                .isPresent();
     }
 
     /** The same for a text without marks, whose first lines may be those of a letter. */
