@@ -138,7 +138,9 @@ public final class DocumentReader {
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, LATEX -> {
                 List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
-                List<Passage> passages = Transcript.read(markdown, all -> MarkdownPassages.of(uri, all));
+                NoteDate stated = new NoteDate(
+                        found == Format.ASCIIDOC ? HeadFields.dayOfAsciiDoc(lines) : Optional.empty(), false);
+                List<Passage> passages = Transcript.read(markdown, all -> MarkdownPassages.of(uri, all, stated));
                 // what is typeset has no breaks but those that its commands make
                 boolean typeset = found == Format.LATEX || found == Format.ASCIIDOC;
                 yield prose(uri, typeset ? passages : NoteLines.apart(passages), markdown, time);

@@ -102,7 +102,7 @@ final class MarkdownPassages {
         this.above = above;
     }
 
-    static List<Passage> of(String uri, List<String> source) {
+    static List<Passage> of(String uri, List<String> source, NoteDate stated) {
         TreeMap<Integer, String> callOuts = new TreeMap<>();
         List<String> lines = MarkdownLines.stripped(source, callOuts);
         SecretsInCode.withhold(lines);
@@ -113,7 +113,7 @@ final class MarkdownPassages {
                 lines.subList(0, front.end()),
                 callOuts,
                 Captions.ofMarkdown(lines),
-                NoteDate.of(uri, lines, front),
+                NoteDate.of(uri, lines, front).or(stated),
                 List.of());
         MarkdownMends.apply(reading.lines, front.begin());
         reading.run(front);

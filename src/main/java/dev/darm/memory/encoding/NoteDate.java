@@ -113,7 +113,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             String line = lines.get(i);
             if (beginsReleases(lines, i)) break;
             named = BlockMarks.heading(line)
-                    .flatMap(heading -> in(heading.text()).or(() -> inWords(heading.text())))
+                    .flatMap(heading -> said(heading.text()))
                     .or(() -> dateline(line));
         }
         return named.isPresent() ? new NoteDate(named, true) : new NoteDate(front.date(), false);
@@ -145,10 +145,20 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** The same for what stands under {@code headings}, of which the innermost with a date says when that part was written. */
     NoteDate under(List<String> headings) {
         for (String heading : headings.reversed()) {
-            Optional<LocalDate> named = in(heading).or(() -> inWords(heading));
+            Optional<LocalDate> named = said(heading);
             if (named.isPresent()) return new NoteDate(named, true);
         }
         return this;
+    }
+
+    /** This, or {@code other} where it has no day. */
+    NoteDate or(NoteDate other) {
+        return day.isPresent() ? this : other;
+    }
+
+    /** The one date in {@code text}, in figures or in words. */
+    static Optional<LocalDate> said(String text) {
+        return in(text).or(() -> inWords(text));
     }
 
     private static Optional<LocalDate> dateline(String line) {

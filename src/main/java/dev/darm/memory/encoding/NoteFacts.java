@@ -46,6 +46,8 @@ record NoteFacts(
     private static final Pattern ANY_FIELD = Pattern.compile("\\s*+[^\\s:=]++(?: [^\\s:=]++){0,2} ?[:=]");
     private static final Pattern BLOCK = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}): [>|][+-]?\\s*+");
     private static final Pattern COMMENTED = Pattern.compile("(\"[^\"]*+\"|'[^']*+'|(?![\"']).*?)(?:^| ++)# ");
+    private static final Pattern STAMP =
+            Pattern.compile("[Dd]ate: \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\S*+\\s*+");
     private static final int LONGEST_FIELD = 1000;
 
     /** To another note, by the words that it shows. */
@@ -61,10 +63,11 @@ record NoteFacts(
                 String line = lines.get(i).strip();
                 if (!line.equals(mark) && !line.equals("...")) continue;
                 if (isProse(lines.subList(1, i))) break;
-                return before(lines, lastClosing(lines, i, mark));
+                return before(lines, 1, lastClosing(lines, i, mark));
             }
         return behind(lines)
                 .or(() -> titleBlock(lines))
+                .or(() -> unfenced(lines))
                 .orElseGet(() -> new NoteFacts(
                         Optional.empty(), Optional.empty(), Collections.emptySortedMap(), 0, lines.size()));
     }
@@ -89,6 +92,15 @@ record NoteFacts(
         return closing;
     }
 
+    /** Pelican's and MultiMarkdown's: a first paragraph of fields. Only a stamp tells it from the day and the place of an invitation. */
+    private static Optional<NoteFacts> unfenced(List<String> lines) {
+        List<String> block = lines.stream().takeWhile(line -> !line.isBlank()).toList();
+        boolean are = block.size() < lines.size()
+                && block.stream().anyMatch(STAMP.asMatchPredicate())
+                && block.stream().allMatch(BlockMarks::keyValue);
+        return are ? Optional.of(before(lines, 0, block.size())) : Optional.empty();
+    }
+
     /** Pandoc's: a line each for title, authors and date, behind a per cent sign. */
     private static Optional<NoteFacts> titleBlock(List<String> lines) {
         List<String> block = lines.stream()
@@ -109,11 +121,11 @@ record NoteFacts(
         return Optional.of(new NoteFacts(Optional.of(block.getFirst()), date, fields, block.size(), lines.size()));
     }
 
-    private static NoteFacts before(List<String> lines, int closing) {
+    private static NoteFacts before(List<String> lines, int first, int closing) {
         Optional<String> title = Optional.empty();
         Optional<LocalDate> date = Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
-        for (int i = 1; i < closing; i++) {
+        for (int i = first; i < closing; i++) {
             SortedMap<Integer, String> items = items(lines, i, closing);
             String line = withItems(withItsBlock(lines, i, closing), items);
             if (line.length() > LONGEST_FIELD || items.values().stream().anyMatch(NoteFacts::isMoreThanAName)) {

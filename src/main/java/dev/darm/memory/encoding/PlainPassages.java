@@ -4,6 +4,7 @@ import static dev.darm.memory.encoding.BlockMarks.behindBlank;
 
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.Passage;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class PlainPassages {
     /** The indentation of running text: a manual page is not code because it has one. */
     private final int margin;
 
-    private PlainPassages(String uri, List<String> lines, boolean restructured) {
+    private PlainPassages(String uri, List<String> lines, boolean restructured, Optional<LocalDate> stated) {
         this.uri = uri;
         this.manual = IntStream.range(0, lines.size())
                 .anyMatch(at -> ManualTitle.at(lines, at).isPresent());
@@ -91,7 +92,7 @@ final class PlainPassages {
         if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
-        this.date = NoteDate.of(uri, lines);
+        this.date = NoteDate.of(uri, lines).or(new NoteDate(stated, false));
         this.captions = Captions.of(manual ? List.of() : this.lines, at -> headingAt(at) > at);
         this.unwrapped = !hasTerms
                 && lines.stream()
@@ -104,17 +105,15 @@ final class PlainPassages {
         return new PlainPassages(
                         uri,
                         ReleaseNotes.headed(lines).stream().map(NoteMarks::box).toList(),
-                        false)
+                        false,
+                        Optional.empty())
                 .run();
     }
 
     static List<Passage> ofRestructuredText(String uri, List<String> lines) {
-        return new PlainPassages(
-                        uri,
-                        RestructuredText.plain(
-                                lines.stream().map(PlainPassages::withoutTabs).toList()),
-                        true)
-                .run();
+        HeadFields head = HeadFields.ofRestructuredText(RestructuredText.plain(
+                lines.stream().map(PlainPassages::withoutTabs).toList()));
+        return new PlainPassages(uri, head.lines(), true, head.day()).run();
     }
 
     /** The indentation that most lines have. */

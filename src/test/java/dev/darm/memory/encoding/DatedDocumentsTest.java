@@ -4,6 +4,8 @@ import static dev.darm.memory.encoding.ReadClaims.placed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which date is that of a whole document. */
 class DatedDocumentsTest {
@@ -24,6 +26,49 @@ class DatedDocumentsTest {
                         "CHANGELOG.md",
                         "# Changes\n## v1.2 (2026-04-09)\n- Fixed the wick.\n## v1.1\n- Added a hook.\n"))
                 .contains("5 [Changes › v1.1] Added a hook.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$Date: 2019-05-14 08:10:00 +0000 (Tue, 14 May 2019) $", "$Date: 2019/05/14 08:10:00 $"})
+    void theDateOfAVersionControlSystemDatesRestructuredTextAndIsNoClaim(String date) {
+        assertThat(placed(
+                        "a.rst",
+                        "Pier\n====\n:Date: " + date + "\n:Author: Ann Lee\n:Version: $Revision$\n\nThe fee is low.\n"))
+                .containsExactly(
+                        "4 [Pier › 2019-05-14] Pier: Author: Ann Lee", "7 [Pier › 2019-05-14] The fee is low.");
+    }
+
+    @Test
+    void aDateThatSomebodyWroteStaysWithoutItsMarks() {
+        assertThat(placed("a.rst", "Pier\n====\n\n:Date: 14 May 2019\n\nThe fee is low.\n"))
+                .containsExactly(
+                        "4 [Pier › 2019-05-14] Pier: Date: 14 May 2019", "6 [Pier › 2019-05-14] The fee is low.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ":toc:\n:revdate: 2019-05-14",
+                ":toc:\n:date: $Date: 2019-05-14 08:10:00 $",
+                "Ann Lee\nv1.2, May 14, 2019: first print"
+            })
+    void theHeaderOfAsciiDocDatesIt(String header) {
+        assertThat(placed("a.adoc", "= Pier\n" + header + "\n\nThe fee is low.\n"))
+                .contains("5 [Pier › 2019-05-14] The fee is low.");
+    }
+
+    @Test
+    void aStampAboveMarkdownDatesIt() {
+        assertThat(placed("a.md", "Date: 2019-05-14T08:10:00\n\n# Pier\n\nThe fee is low.\n"))
+                .containsExactly("5 [Pier › 2019-05-14] The fee is low.");
+    }
+
+    @Test
+    void aFieldBelowTheTextDatesNothing() {
+        assertThat(placed("a.rst", "Pier\n====\n\nThe fee is low.\n\n:Date: 2019-05-14\n"))
+                .contains("4 [Pier] The fee is low.");
+        assertThat(placed("a.adoc", "= Pier\n\nThe fee is low.\n\n:date: 2019-05-14\n"))
+                .contains("3 [Pier] The fee is low.");
     }
 
     @Test
