@@ -70,6 +70,7 @@ final class MarkdownLines {
                 (at, title) -> title.isBlank() ? toggles.floorEntry(at).getValue() : title);
         toggles.forEach(callOuts::putIfAbsent);
         Footnotes.place(lines);
+        IndentedSections.ofMarkdown(lines, callOuts);
         return lines;
     }
 

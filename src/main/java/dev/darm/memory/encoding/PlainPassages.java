@@ -69,6 +69,10 @@ final class PlainPassages {
     /** The words that head the table that is being read; empty when there are none. */
     private String caption = "";
 
+    /** The names of {@link IndentedSections}, by the index of the line from which each holds; blank behind one. */
+    private final TreeMap<Integer, String> sections = new TreeMap<>(Map.of(-1, ""));
+
+    private final String title;
     private final Captions captions;
     private final NoteDate date;
     private final boolean manual;
@@ -89,6 +93,8 @@ final class PlainPassages {
         this.hasTerms = manual || restructured;
         this.lines = new ArrayList<>(
                 hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
+        this.title = hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, this.lines);
+        if (!manual) IndentedSections.ofText(this.lines, restructured, sections);
         if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
         this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
@@ -165,7 +171,7 @@ final class PlainPassages {
     }
 
     private List<Passage> run() {
-        heading(0, hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, lines));
+        heading(0, title);
         int at = behindBlank(lines, 0);
         while (at < lines.size()) {
             int behind = headingAt(at);
@@ -463,6 +469,8 @@ final class PlainPassages {
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         captions.at(from).filter(running -> !path.contains(running)).ifPresent(path::add);
+        String section = sections.floorEntry(from).getValue();
+        if (!section.isEmpty() && !path.contains(section)) path.add(section);
         for (Definition one : terms) path.add(one.term());
         if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
         if (restructured) path.replaceAll(RestructuredText::withoutEmphasis);
