@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * The lines that head what follows them without being headings: the questions of a FAQ, lines in bold print, and the speakers of a transcript. Each holds until the next one, or
- * the next heading. A document must have several of a kind, for a single one is mostly a remark.
+ * the next heading. A document must have several of a kind, for a single one is mostly a remark; a {@linkplain BoldTitles title} among fewer holds for one paragraph.
  */
 final class Captions {
 
@@ -89,6 +89,7 @@ final class Captions {
         }
         if (questions.size() >= FEWEST) take(questions);
         if (bold.size() >= FEWEST) take(bold);
+        else bold.keySet().forEach(at -> takeForAParagraph(lines, at));
         if (takeTurns(speakers, paragraphs)) take(speakers);
     }
 
@@ -133,6 +134,20 @@ final class Captions {
 
     private void take(Map<Integer, String> captions) {
         captions.forEach((at, text) -> from.put(at, MarkdownInline.plain(text).strip()));
+    }
+
+    /** Nothing tells how far it reaches, but the paragraph right below is surely its own. */
+    private void takeForAParagraph(List<String> lines, int at) {
+        int first = BlockMarks.behindBlank(lines, at + 1);
+        int end = first;
+        while (end < lines.size() && !lines.get(end).isBlank() && !from.containsKey(end)) end++;
+        Optional<String> title = BoldTitles.at(lines, at).map(Captions::unlessDated);
+        if (title.isEmpty()
+                || end == first
+                || BlockMarks.listMark(lines.get(first)) > 0
+                || !Assertion.closed(MarkdownInline.plain(lines.get(end - 1)).strip())) return;
+        from.putIfAbsent(end, at(at).orElse(""));
+        from.put(at, title.get());
     }
 
     /** Whether few speak, each again and again, and a good part of all paragraphs begins with one. */

@@ -226,7 +226,10 @@ public final class DocumentReader {
         return new Readable(
                 parts(
                         uri,
-                        DocumentStatus.marked(PageMarks.marked(uri, BareSections.kept(whole, lines), lines), lines),
+                        DocumentStatus.marked(
+                                PageMarks.marked(
+                                        uri, BoldTitles.dropped(BareSections.kept(whole, lines), lines), lines),
+                                lines),
                         time),
                 List.of(),
                 0);
