@@ -137,7 +137,7 @@ public final class DocumentReader {
                 : written.stream().map(HiddenCharacters::without).toList();
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, LATEX -> {
-                List<String> markdown = found.asMarkdown(MergeMarks.without(lines));
+                List<String> markdown = Signatures.stated(found.asMarkdown(MergeMarks.without(lines)));
                 NoteDate stated = new NoteDate(
                         found == Format.ASCIIDOC ? HeadFields.dayOfAsciiDoc(lines) : Optional.empty(), false);
                 List<Passage> passages = Transcript.read(markdown, all -> MarkdownPassages.of(uri, all, stated));
@@ -145,14 +145,16 @@ public final class DocumentReader {
                 boolean typeset = found == Format.LATEX || found == Format.ASCIIDOC;
                 yield prose(uri, typeset ? passages : NoteLines.apart(passages), markdown, time);
             }
-            case RESTRUCTURED_TEXT -> prose(uri, PlainPassages.ofRestructuredText(uri, lines), lines, time);
+            case RESTRUCTURED_TEXT ->
+                prose(uri, PlainPassages.ofRestructuredText(uri, Signatures.stated(lines)), lines, time);
             case TEXT ->
                 prose(
                         uri,
                         ChatPassages.is(lines)
                                 ? ChatPassages.of(uri, lines)
                                 : CopiedChat.read(uri, lines)
-                                        .orElseGet(() -> Transcript.read(lines, all -> PlainPassages.of(uri, all))),
+                                        .orElseGet(() -> Transcript.read(
+                                                Signatures.stated(lines), all -> PlainPassages.of(uri, all))),
                         lines,
                         time);
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);
