@@ -21,6 +21,10 @@ final class IndentedSections {
             Pattern.compile("(?:\\(?(?:[A-Za-z]|[IVX]{2,5}+|[ivx]{2,5}+)[.)]|(?<number>\\d{1,2}+[.)]))[ \\t]++(?=\\S)");
 
     private static final Pattern NAME = Pattern.compile("\\p{Lu}[\\p{L}\\p{M} &/'\u2019(),-]*+(?<=[\\p{L})])");
+
+    /** The letter of "J. Smith" may be a part of the name. */
+    private static final Pattern INITIAL = Pattern.compile("[A-Z]\\. \\p{Lu}[\\p{L}'-]++(?: \\p{Lu}[\\p{L}'-]++)?");
+
     private static final Pattern REMARK = Pattern.compile(" \\([^()]*+\\)$");
 
     /** Such a line opens a letter, or stands above what a program says. */
@@ -102,7 +106,7 @@ final class IndentedSections {
         for (int inner = at; inner < below; inner++) lines.set(inner, "");
         Map.Entry<Integer, String> outer = titles.floorEntry(end);
         titles.putIfAbsent(end, outer == null ? "" : outer.getValue());
-        titles.put(at, name);
+        titles.put(at, INITIAL.matcher(line).matches() ? line : name);
         return true;
     }
 

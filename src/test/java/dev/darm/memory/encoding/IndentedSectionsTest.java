@@ -62,6 +62,12 @@ class IndentedSectionsTest {
     }
 
     @Test
+    void aLetterThatMayBeAnInitialStays() {
+        assertThat(texts("a.txt", "J. Lee\n    Keeps the keys of the hall.\n"))
+                .containsExactly("J. Lee: Keeps the keys of the hall.");
+    }
+
+    @Test
     void aSentenceThatHangsIsOne() {
         assertThat(texts("a.txt", "The hall belongs to\n    Ann Lee and her two sons.\n"))
                 .containsExactly("The hall belongs to Ann Lee and her two sons.");
