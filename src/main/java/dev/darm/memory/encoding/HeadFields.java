@@ -23,7 +23,7 @@ record HeadFields(List<String> lines, Optional<LocalDate> day) {
     /** They tell Sphinx what to do with the page. */
     private static final Pattern OF_A_PROGRAM = Pattern.compile("tocdepth|orphan|nosearch|nocomments");
 
-    /** What a version control system fills in: {@code $Revision: 12 $}, or {@code $Revision$} before it has. */
+    /** A keyword that a version control system fills in: {@code $Revision: 12 $}, or {@code $Revision$} before it has. */
     private static final Pattern KEYWORD = Pattern.compile("\\$\\p{Alpha}{2,20}+(?::{1,2}+(?<value>[^$]*+))?\\$");
 
     /** AsciiDoc's line below that of the authors: "v1.2, 2026-03-04: first print". */

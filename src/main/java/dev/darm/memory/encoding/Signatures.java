@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who signs minutes, and in which office: "Respectfully submitted," above "Ann Lee, Secretary". None of these lines is a sentence, so they would be lost. Below any other
+ * The names and offices of those who sign minutes: "Respectfully submitted," above "Ann Lee, Secretary". None of these lines is a sentence, so they would be lost. Below any other
  * closing phrase a name counts only with an office, for most such lines end a letter and go on with a firm or an address.
  */
 final class Signatures {

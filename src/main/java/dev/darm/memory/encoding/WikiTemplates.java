@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class WikiTemplates {
 
-    /** What a template of several lines shows. */
+    /** The kinds of templates of several lines, by what they show. */
     enum Kind {
         /** A message, which is text of the page. */
         BOX,

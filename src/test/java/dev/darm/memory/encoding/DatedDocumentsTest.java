@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which date is that of a whole document. */
+/** The date of a whole document, and those of its sections. */
 class DatedDocumentsTest {
 
     @Test
