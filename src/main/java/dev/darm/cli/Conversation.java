@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.StateFolder;
 import dev.darm.node.ExitCode;
 import dev.darm.node.files.Reason;
 import java.io.IOException;
@@ -26,11 +27,7 @@ final class Conversation {
         if (!NAME.matcher(name).matches())
             throw new Failure(
                     ExitCode.USAGE, "--session: expected 1 to 64 letters, digits, '-', '_' or '.', found " + name);
-        String state = System.getProperty("darm.state", System.getenv("XDG_STATE_HOME"));
-        Path folder = state != null && !state.isBlank()
-                ? Path.of(state)
-                : Path.of(System.getProperty("user.home"), ".local", "state");
-        this.file = folder.resolve("darm").resolve("session-" + name);
+        this.file = StateFolder.path().resolve("session-" + name);
     }
 
     /** The latest questions, the last one last; none when the conversation begins. */

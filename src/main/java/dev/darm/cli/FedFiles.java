@@ -5,6 +5,7 @@ import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.FolderFiles;
 import dev.darm.cli.deployment.FolderFiles.Stamp;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.StateFolder;
 import dev.darm.codec.Hash;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -67,12 +68,7 @@ final class FedFiles {
     /** As the XDG base directory specification has it, or where a test says. */
     private static Path folder() {
         String told = System.getProperty("darm.state", "");
-        if (!told.isEmpty()) return Path.of(told);
-        String states = System.getenv("XDG_STATE_HOME");
-        Path home = states != null && Path.of(states).isAbsolute()
-                ? Path.of(states)
-                : Path.of(System.getProperty("user.home"), ".local", "state");
-        return home.resolve("darm").resolve("fed");
+        return told.isEmpty() ? StateFolder.path().resolve("fed") : Path.of(told);
     }
 
     Optional<Fed> get(Path path) {

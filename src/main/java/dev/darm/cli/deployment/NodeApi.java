@@ -66,6 +66,8 @@ public final class NodeApi {
     private final Optional<String> token;
     private final Duration silent;
     private final Duration hangs;
+    private Optional<HangingNodes> hanging = Optional.empty();
+
     /** The place of the node that answered last. */
     private volatile int current;
 
@@ -80,6 +82,13 @@ public final class NodeApi {
         this.token = token;
         this.silent = silent;
         this.hangs = hangs;
+    }
+
+    /** One that first asks a node which is not among those that are {@code hanging}, and adds those that it finds so. */
+    NodeApi(List<String> addresses, Optional<String> token, HangingNodes hanging) {
+        this(addresses, token);
+        this.hanging = Optional.of(hanging);
+        this.current = hanging.firstWell(this.addresses);
     }
 
     /** The same nodes for another caller, who bears {@code authorization}, a header with {@code Bearer} before the token. */
@@ -234,6 +243,7 @@ public final class NodeApi {
             if (missed >= looks) {
                 exchange.abandon();
                 System.err.printf("%s hangs; asking another node …%n", address);
+                hanging.ifPresent(all -> all.note(address));
                 throw new IOException("it hangs: its port is open, and nothing answers");
             }
         }

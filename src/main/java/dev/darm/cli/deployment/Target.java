@@ -110,7 +110,8 @@ public final class Target {
     }
 
     public NodeApi api() {
-        return new NodeApi(addresses(), token());
+        return new NodeApi(
+                addresses(), token(), new HangingNodes(StateFolder.path().resolve("hanging")));
     }
 
     /** The node at {@code address} alone; the token is for those of {@link #addresses} and is not shown to another. */

@@ -11,14 +11,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeApiTest {
 
@@ -69,6 +74,20 @@ class NodeApiTest {
                         .call("POST", "/darm/ask", "{}", "application/json", Duration.ofMinutes(10))
                         .address())
                 .endsWith(":" + well.getAddress().getPort());
+    }
+
+    @Test
+    void theNextCommandAsksAnotherNodeFirstForAWhile(@TempDir Path folder) throws IOException {
+        HangingNodes hanging = new HangingNodes(folder);
+        List<String> addresses = both().stream().map(NodeApi::withScheme).toList();
+
+        new NodeApi(both(), Optional.empty(), hanging).get("/darm/status", Duration.ofMinutes(10));
+
+        assertThat(hanging.firstWell(addresses)).isEqualTo(1);
+        try (Stream<Path> noted = Files.list(folder)) {
+            Files.setLastModifiedTime(noted.findFirst().orElseThrow(), FileTime.fromMillis(1));
+        }
+        assertThat(hanging.firstWell(addresses)).isZero();
     }
 
     @Test
