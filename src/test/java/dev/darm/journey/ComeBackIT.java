@@ -30,7 +30,7 @@ class ComeBackIT {
             ProcessHandle first = killAlone(cluster);
             awaitReady(cluster);
             assertThat(cluster.process(0).orElseThrow().pid()).isNotEqualTo(first.pid());
-            assertThat(cluster.log(0)).contains("node-1 is down: was killed (SIGKILL)", "started again in 2 s");
+            assertThat(cluster.log(0)).contains("node-1 is down: was killed (SIGKILL)", "starts again in 2 s");
 
             // a supervisor that was killed is missed by nobody but the next `up`, which gives the node another
             ProcessHandle node = cluster.process(0).orElseThrow();

@@ -1,5 +1,6 @@
 package dev.darm.cli.deployment;
 
+import dev.darm.ledger.chain.UnusableChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -73,21 +74,26 @@ public record Supervision(
         return phase == Phase.WAITING && failures < FAILURES && unready < UNREADY;
     }
 
-    /** Describes the state of a node that does not run, such as {@code is down: …; started again in 20 s, 4th time}. */
+    /** Describes the state of a node that does not run, such as {@code is down: …; starts again in 20 s, 4th time}. */
     public String words(Instant now) {
         int times = Math.max(failures, unready);
         return switch (phase) {
             case RUNNING -> "runs no longer, and nothing starts it again: start it with ./darm up";
             case STOPPED -> "was stopped; start it with ./darm up";
-            case ENDED -> "is down: " + why + "; put that right, then start it with ./darm up";
+            case ENDED -> "is down: " + whyWithItsFile() + "; put that right, then start it with ./darm up";
             case WAITING ->
-                "is down: %s; started again in %d s%s"
+                "is down: %s; starts again in %d s%s"
                         .formatted(
-                                why,
+                                whyWithItsFile(),
                                 again.map(at -> Math.max(0, at.getEpochSecond() - now.getEpochSecond()))
                                         .orElse(0L),
                                 times > 1 ? ", " + ordinal(times) + " time" : "");
         };
+    }
+
+    /** A node's chain does not know the file that the node was started with. */
+    private String whyWithItsFile() {
+        return why.replace(UnusableChain.ANY_FILE, file);
     }
 
     /** {@code 1st}, {@code 2nd}, {@code 11th}. */

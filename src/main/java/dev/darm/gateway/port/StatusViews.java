@@ -102,7 +102,7 @@ record StatusViews(
         long reach = ledger.powerInReach();
         long needed = ledger.quorumPower();
         if (reach < needed)
-            return "validators with power %d of the %d that a block needs are in reach; out of reach: %s; waiting in STM: %s"
+            return "validators with power %d of the %d that a block needs are in reach; out of reach: %s; waiting in short-term memory: %s"
                     .formatted(
                             reach,
                             needed,

@@ -8,7 +8,10 @@ public final class UnusableChain extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final String REPAIR = "./darm chain repair FILE, with this node's .conf as FILE";
+    /** The words that stand for the node's file in the advice; whoever knows the file puts it in their place. */
+    public static final String ANY_FILE = "FILE, with this node's .conf as FILE";
+
+    private static final String REPAIR = "./darm chain repair " + ANY_FILE;
     private static final String FETCH =
             "Nothing was changed. Stop the node and fetch what is damaged from the others: " + REPAIR;
 

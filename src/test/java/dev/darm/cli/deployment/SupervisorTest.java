@@ -2,6 +2,7 @@ package dev.darm.cli.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.ledger.chain.UnusableChain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ class SupervisorTest {
 
         assertThat(code).isZero();
         assertThat(starts()).isEqualTo(2);
-        assertThat(log()).contains("node-1 is down: " + why).contains("started again in 0 s");
+        assertThat(log()).contains("node-1 is down: " + why).contains("starts again in 0 s");
         assertThat(run.resolve("node-1.pid")).doesNotExist();
     }
 
@@ -203,6 +204,16 @@ class SupervisorTest {
                 .orElseThrow();
 
         assertThat(waiting.words(Instant.ofEpochSecond(100)))
-                .isEqualTo("is down: ran out of memory; started again in 20 s, 4th time");
+                .isEqualTo("is down: ran out of memory; starts again in 20 s, 4th time");
+    }
+
+    @Test
+    void theAdviceToRepairAChainNamesTheFileOfTheNode() {
+        Supervision waiting = Supervision.parse(
+                        "supervisor=7\nfile=/shelf/pi-3.conf\nphase=waiting\nwhy=./darm chain repair "
+                                + UnusableChain.ANY_FILE + "\nagain=120\n")
+                .orElseThrow();
+
+        assertThat(waiting.words(Instant.EPOCH)).contains("./darm chain repair /shelf/pi-3.conf;");
     }
 }
