@@ -73,6 +73,15 @@ class SpinsTest {
         LOOPS.put("an atomic", signs -> {
             while (!signs.atomic.get() && !Thread.currentThread().isInterrupted()) {}
         });
+        LOOPS.put("in a lock and before a finally", signs -> {
+            synchronized (signs) {
+                try {
+                    while (!signs.raised) {}
+                } finally {
+                    signs.count = 0;
+                }
+            }
+        });
         LOOPS.put("a future", signs -> {
             while (!signs.future.isDone()) {}
         });
@@ -136,6 +145,33 @@ class SpinsTest {
             };
 
             assertThat(spun(cluster, walk, Duration.ZERO)).isZero();
+        }
+    }
+
+    private static class Stock {
+        volatile int left;
+
+        int take() {
+            return left;
+        }
+    }
+
+    @Test
+    void aGetterThatASubclassMayReplaceIsNotTakenForALook() {
+        Stock stock = new Stock() {
+            private int taken;
+
+            @Override
+            int take() {
+                return 10_000 - ++taken;
+            }
+        };
+        try (SimulatedCluster cluster = one()) {
+            Consumer<Signs> drain = _ -> {
+                while (stock.take() > 0) {}
+            };
+
+            assertThat(spun(cluster, drain, Duration.ZERO)).isZero();
         }
     }
 

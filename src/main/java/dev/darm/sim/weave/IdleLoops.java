@@ -95,7 +95,7 @@ final class IdleLoops {
         List<FieldModel> fields =
                 reads.stream().flatMap(read -> field(read).stream()).toList();
         if (looks || fields.stream().anyMatch(field -> field.flags().has(AccessFlag.VOLATILE))) return Kind.WAITS;
-        // a subclass may do more in a getter; a wait too many does no harm, a refusal would
+        // a mock may do more in a getter, also in one that is final
         boolean sure = fields.size() == reads.size() && turn.stream().noneMatch(InvokeInstruction.class::isInstance);
         return sure && !fields.isEmpty() ? Kind.BLIND : Kind.OTHER;
     }
@@ -178,6 +178,7 @@ final class IdleLoops {
                 .filter(method -> method.methodName().equalsString(call.name().stringValue())
                         && method.methodType().equalsString(call.type().stringValue()))
                 .findFirst()
+                .filter(method -> isSettled(call, method))
                 .flatMap(MethodModel::code)
                 .filter(getter -> getter instanceof CodeAttribute bytes && bytes.codeLength() <= GETTER)
                 .stream()
@@ -189,6 +190,25 @@ final class IdleLoops {
         return body.size() == 2 && body.getFirst() instanceof FieldInstruction field && mayBeIdle(field)
                 ? Optional.of(field)
                 : Optional.empty();
+    }
+
+    /** Whether no subclass can do more in its place. Scala lets nothing but another field stand for a field, whose getter has its name. */
+    private boolean isSettled(InvokeInstruction call, MethodModel getter) {
+        ClassModel owner = getter.parent().orElseThrow();
+        return call.opcode() != Opcode.INVOKEVIRTUAL
+                || getter.flags().has(AccessFlag.FINAL)
+                || getter.flags().has(AccessFlag.PRIVATE)
+                || model(call.owner().asInternalName())
+                        .filter(named -> named.flags().has(AccessFlag.FINAL))
+                        .isPresent()
+                || isOfScala(owner)
+                        && owner.fields().stream().anyMatch(field -> field.fieldName()
+                                .equalsString(getter.methodName().stringValue()));
+    }
+
+    private static boolean isOfScala(ClassModel type) {
+        return type.attributes().stream()
+                .anyMatch(attribute -> attribute.attributeName().stringValue().startsWith("Scala"));
     }
 
     private Optional<FieldModel> field(FieldInstruction read) {
