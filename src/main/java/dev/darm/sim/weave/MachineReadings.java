@@ -114,35 +114,35 @@ public abstract sealed class MachineReadings extends FileDates permits ThreadRea
     }
 
     public static int getLoadedClassCount(ClassLoadingMXBean classes) {
-        return WorldThread.here() == null ? classes.getLoadedClassCount() : CLASSES;
+        return answers(classes) ? classes.getLoadedClassCount() : CLASSES;
     }
 
     public static long getTotalLoadedClassCount(ClassLoadingMXBean classes) {
-        return WorldThread.here() == null ? classes.getTotalLoadedClassCount() : CLASSES;
+        return answers(classes) ? classes.getTotalLoadedClassCount() : CLASSES;
     }
 
     public static long getUnloadedClassCount(ClassLoadingMXBean classes) {
-        return WorldThread.here() == null ? classes.getUnloadedClassCount() : 0;
+        return answers(classes) ? classes.getUnloadedClassCount() : 0;
     }
 
     public static long getOpenFileDescriptorCount(UnixOperatingSystemMXBean system) {
-        return WorldThread.here() == null ? system.getOpenFileDescriptorCount() : OPEN_FILES;
+        return answers(system) ? system.getOpenFileDescriptorCount() : OPEN_FILES;
     }
 
     public static long getMaxFileDescriptorCount(UnixOperatingSystemMXBean system) {
-        return WorldThread.here() == null ? system.getMaxFileDescriptorCount() : MOST_OPEN_FILES;
+        return answers(system) ? system.getMaxFileDescriptorCount() : MOST_OPEN_FILES;
     }
 
     public static long getTotalSpace(File file) {
-        return space(file.getTotalSpace(), file, DISK);
+        return isReplaced(file, "getTotalSpace") ? DISK : file.getTotalSpace();
     }
 
     public static long getFreeSpace(File file) {
-        return space(file.getFreeSpace(), file, DISK / 2);
+        return isReplaced(file, "getFreeSpace") ? DISK / 2 : file.getFreeSpace();
     }
 
     public static long getUsableSpace(File file) {
-        return space(file.getUsableSpace(), file, DISK / 2);
+        return isReplaced(file, "getUsableSpace") ? DISK / 2 : file.getUsableSpace();
     }
 
     public static long getTotalSpace(FileStore store) throws IOException {
@@ -157,9 +157,20 @@ public abstract sealed class MachineReadings extends FileDates permits ThreadRea
         return isReplaced(store) ? DISK / 2 : store.getUsableSpace();
     }
 
-    /** A file that is not there has none. */
-    private static long space(long real, File file, long simulated) {
-        return WorldThread.here() == null || !file.exists() ? real : simulated;
+    /** Whether {@code bean} is asked itself: outside of a world, or where it is none of the JDK's, as one that a test has made. */
+    static boolean answers(Object bean) {
+        return WorldThread.here() == null || bean.getClass().getClassLoader() != null;
+    }
+
+    /** A file that is not there has no space, and a subclass may have a {@code method} of its own, as for a full disk in a test. */
+    private static boolean isReplaced(File file, String method) {
+        try {
+            return WorldThread.here() != null
+                    && file.getClass().getMethod(method).getDeclaringClass() == File.class
+                    && file.exists();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException("a file has no method " + method, e);
+        }
     }
 
     /** That of a file system in memory, as a library makes it for a test, tells nothing of the machine. */

@@ -14,107 +14,109 @@ public abstract sealed class ThreadReadings extends MachineReadings permits Queu
     ThreadReadings() {}
 
     public static int getThreadCount(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getThreadCount() : 1;
+        return answers(threads) ? threads.getThreadCount() : 1;
     }
 
     public static int getPeakThreadCount(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getPeakThreadCount() : 1;
+        return answers(threads) ? threads.getPeakThreadCount() : 1;
     }
 
     public static long getTotalStartedThreadCount(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getTotalStartedThreadCount() : 1;
+        return answers(threads) ? threads.getTotalStartedThreadCount() : 1;
     }
 
     public static int getDaemonThreadCount(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getDaemonThreadCount() : 0;
+        return answers(threads) ? threads.getDaemonThreadCount() : 0;
     }
 
     public static long[] getAllThreadIds(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getAllThreadIds() : new long[0];
+        return answers(threads) ? threads.getAllThreadIds() : new long[0];
     }
 
     public static @Nullable ThreadInfo getThreadInfo(ThreadMXBean threads, long id) {
-        return WorldThread.here() == null ? threads.getThreadInfo(id) : null;
+        return answers(threads) ? threads.getThreadInfo(id) : null;
     }
 
     public static @Nullable ThreadInfo getThreadInfo(ThreadMXBean threads, long id, int depth) {
-        return WorldThread.here() == null ? threads.getThreadInfo(id, depth) : null;
+        return answers(threads) ? threads.getThreadInfo(id, depth) : null;
     }
 
     public static @Nullable ThreadInfo[] getThreadInfo(ThreadMXBean threads, long[] ids) {
-        return WorldThread.here() == null ? threads.getThreadInfo(ids) : new ThreadInfo[ids.length];
+        return answers(threads) ? threads.getThreadInfo(ids) : new ThreadInfo[ids.length];
     }
 
     public static @Nullable ThreadInfo[] getThreadInfo(ThreadMXBean threads, long[] ids, int depth) {
-        return WorldThread.here() == null ? threads.getThreadInfo(ids, depth) : new ThreadInfo[ids.length];
+        return answers(threads) ? threads.getThreadInfo(ids, depth) : new ThreadInfo[ids.length];
     }
 
     public static @Nullable ThreadInfo[] getThreadInfo(
             ThreadMXBean threads, long[] ids, boolean monitors, boolean locks) {
-        return WorldThread.here() == null ? threads.getThreadInfo(ids, monitors, locks) : new ThreadInfo[ids.length];
+        return answers(threads) ? threads.getThreadInfo(ids, monitors, locks) : new ThreadInfo[ids.length];
     }
 
     public static @Nullable ThreadInfo[] getThreadInfo(
             ThreadMXBean threads, long[] ids, boolean monitors, boolean locks, int depth) {
-        return WorldThread.here() == null
-                ? threads.getThreadInfo(ids, monitors, locks, depth)
-                : new ThreadInfo[ids.length];
+        return answers(threads) ? threads.getThreadInfo(ids, monitors, locks, depth) : new ThreadInfo[ids.length];
     }
 
     public static ThreadInfo[] dumpAllThreads(ThreadMXBean threads, boolean monitors, boolean locks) {
-        return WorldThread.here() == null ? threads.dumpAllThreads(monitors, locks) : new ThreadInfo[0];
+        return answers(threads) ? threads.dumpAllThreads(monitors, locks) : new ThreadInfo[0];
     }
 
     public static ThreadInfo[] dumpAllThreads(ThreadMXBean threads, boolean monitors, boolean locks, int depth) {
-        return WorldThread.here() == null ? threads.dumpAllThreads(monitors, locks, depth) : new ThreadInfo[0];
+        return answers(threads) ? threads.dumpAllThreads(monitors, locks, depth) : new ThreadInfo[0];
     }
 
     public static long @Nullable [] findDeadlockedThreads(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.findDeadlockedThreads() : null;
+        return answers(threads) ? threads.findDeadlockedThreads() : null;
     }
 
     public static long @Nullable [] findMonitorDeadlockedThreads(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.findMonitorDeadlockedThreads() : null;
+        return answers(threads) ? threads.findMonitorDeadlockedThreads() : null;
     }
 
     public static long getCurrentThreadCpuTime(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getCurrentThreadCpuTime() : -1;
+        return answers(threads)
+                ? threads.getCurrentThreadCpuTime()
+                : -1;
     }
 
     public static long getCurrentThreadUserTime(ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getCurrentThreadUserTime() : -1;
+        return answers(threads)
+                ? threads.getCurrentThreadUserTime()
+                : -1;
     }
 
     public static long getThreadCpuTime(ThreadMXBean threads, long id) {
-        return WorldThread.here() == null ? threads.getThreadCpuTime(id) : -1;
+        return answers(threads) ? threads.getThreadCpuTime(id) : -1;
     }
 
     public static long getThreadUserTime(ThreadMXBean threads, long id) {
-        return WorldThread.here() == null ? threads.getThreadUserTime(id) : -1;
+        return answers(threads) ? threads.getThreadUserTime(id) : -1;
     }
 
     public static long getCurrentThreadAllocatedBytes(com.sun.management.ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getCurrentThreadAllocatedBytes() : -1;
+        return answers(threads) ? threads.getCurrentThreadAllocatedBytes() : -1;
     }
 
     public static long getTotalThreadAllocatedBytes(com.sun.management.ThreadMXBean threads) {
-        return WorldThread.here() == null ? threads.getTotalThreadAllocatedBytes() : -1;
+        return answers(threads) ? threads.getTotalThreadAllocatedBytes() : -1;
     }
 
     public static long getThreadAllocatedBytes(com.sun.management.ThreadMXBean threads, long id) {
-        return WorldThread.here() == null ? threads.getThreadAllocatedBytes(id) : -1;
+        return answers(threads) ? threads.getThreadAllocatedBytes(id) : -1;
     }
 
     public static long[] getThreadCpuTime(com.sun.management.ThreadMXBean threads, long[] ids) {
-        return WorldThread.here() == null ? threads.getThreadCpuTime(ids) : unmeasured(ids);
+        return answers(threads) ? threads.getThreadCpuTime(ids) : unmeasured(ids);
     }
 
     public static long[] getThreadUserTime(com.sun.management.ThreadMXBean threads, long[] ids) {
-        return WorldThread.here() == null ? threads.getThreadUserTime(ids) : unmeasured(ids);
+        return answers(threads) ? threads.getThreadUserTime(ids) : unmeasured(ids);
     }
 
     public static long[] getThreadAllocatedBytes(com.sun.management.ThreadMXBean threads, long[] ids) {
-        return WorldThread.here() == null ? threads.getThreadAllocatedBytes(ids) : unmeasured(ids);
+        return answers(threads) ? threads.getThreadAllocatedBytes(ids) : unmeasured(ids);
     }
 
     private static long[] unmeasured(long[] ids) {

@@ -1,0 +1,48 @@
+package dev.darm.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.typed.javadsl.Behaviors;
+import java.io.File;
+import java.lang.management.ThreadMXBean;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Programs that ask the JVM about itself, and rely on what every real one answers. */
+@Tag("simulated")
+class ReadingsTest {
+
+    private static <T> T inRun(Supplier<T> work) {
+        try (SimulatedCluster cluster = SimulatedCluster.named("readings")
+                .seed(1)
+                .nodes(1, node -> Behaviors.ignore())
+                .config("akka.actor.provider = local")
+                .start()) {
+            return cluster.onNode("n1", system -> work.get());
+        }
+    }
+
+    @Test
+    void aTestsOwnFullDiskIsBelieved() {
+        File full = new File(".") {
+            @Override
+            public long getUsableSpace() {
+                return 7;
+            }
+        };
+
+        assertThat(inRun(() -> List.of(full.getUsableSpace(), full.getTotalSpace())))
+                .containsExactly(7L, 256L << 30);
+    }
+
+    @Test
+    void aTestsOwnBeanOfThreadsIsBelieved() {
+        ThreadMXBean stuck = (ThreadMXBean) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ThreadMXBean.class}, (_, _, _) -> new long[] {3, 4});
+
+        assertThat(inRun(() -> stuck.findDeadlockedThreads())).containsExactly(3, 4);
+    }
+}
