@@ -104,7 +104,8 @@ final class JvmTraps {
             ThreadMXBean threads = ManagementFactory.getThreadMXBean();
             var more = (com.sun.management.ThreadMXBean) threads;
             return more.getThreadCount() + " " + threads.getThreadInfo(threads.getAllThreadIds()).length + " "
-                    + threads.dumpAllThreads(false, false).length + " " + threads.getCurrentThreadCpuTime() + " "
+                    + threads.dumpAllThreads(false, false).length + " "
+                    + (threads.getCurrentThreadCpuTime() == System.nanoTime()) + " "
                     + more.getCurrentThreadAllocatedBytes();
         });
         all.put(

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.File;
+import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -44,5 +46,18 @@ class ReadingsTest {
                 getClass().getClassLoader(), new Class<?>[] {ThreadMXBean.class}, (_, _, _) -> new long[] {3, 4});
 
         assertThat(inRun(() -> stuck.findDeadlockedThreads())).containsExactly(3, 4);
+    }
+
+    @Test
+    void aLoopThatUsesUpSomeTimeOfItsProcessorEndsInVirtualTime() {
+        Duration took = inRun(() -> {
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long from = System.nanoTime();
+            long end = threads.getCurrentThreadCpuTime() + Duration.ofMillis(50).toNanos();
+            while (threads.getCurrentThreadCpuTime() < end) {}
+            return Duration.ofNanos(System.nanoTime() - from);
+        });
+
+        assertThat(took).isBetween(Duration.ofMillis(50), Duration.ofMillis(51));
     }
 }

@@ -128,7 +128,7 @@ class TrapsTest {
         assertThat(here.get("ProcessHandle.info")).startsWith("1 [cmd: java");
         assertThat(here.get("NetworkInterface")).matches("eth0 true 0242\\p{XDigit}{8} 1500 \\[n1/.*] lo \\[eth0, lo]");
         assertThat(here)
-                .containsEntry("ThreadMXBean", "1 0 0 -1 -1")
+                .containsEntry("ThreadMXBean", "1 0 0 true -1")
                 .containsEntry("counts of classes and files", "10000 100")
                 .containsEntry("free space", "137438953472 137438953472 0");
     }

@@ -75,16 +75,17 @@ public abstract sealed class ThreadReadings extends MachineReadings permits Queu
         return answers(threads) ? threads.findMonitorDeadlockedThreads() : null;
     }
 
+    /** The clock of the machine, so that a loop which looks at it comes to its end. */
     public static long getCurrentThreadCpuTime(ThreadMXBean threads) {
         return answers(threads)
                 ? threads.getCurrentThreadCpuTime()
-                : -1;
+                : WorldThread.world().nanoTime();
     }
 
     public static long getCurrentThreadUserTime(ThreadMXBean threads) {
         return answers(threads)
                 ? threads.getCurrentThreadUserTime()
-                : -1;
+                : WorldThread.world().nanoTime();
     }
 
     public static long getThreadCpuTime(ThreadMXBean threads, long id) {
