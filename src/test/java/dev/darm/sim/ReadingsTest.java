@@ -60,4 +60,13 @@ class ReadingsTest {
 
         assertThat(took).isBetween(Duration.ofMillis(50), Duration.ofMillis(51));
     }
+
+    @Test
+    void theProcessTellsAllThatARealOneDoes() {
+        ProcessHandle.Info process = inRun(() -> ProcessHandle.current().info());
+
+        assertThat(process.user()).isPresent();
+        assertThat(process.arguments()).isPresent();
+        assertThat(process.totalCpuDuration()).isPresent();
+    }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The process of a simulated program as its {@code ProcessHandle} tells of it, for {@link JdkCalls}. Little is known of it, which every system may say. */
+/** The process of a simulated program as its {@code ProcessHandle} tells of it, for {@link JdkCalls}. Nothing is left out, for programs take it for granted. */
 final class OwnProcess implements ProcessHandle.Info {
 
     private OwnProcess() {}
@@ -29,7 +29,7 @@ final class OwnProcess implements ProcessHandle.Info {
 
     @Override
     public Optional<String[]> arguments() {
-        return Optional.empty();
+        return Optional.of(new String[0]);
     }
 
     @Override
@@ -39,12 +39,12 @@ final class OwnProcess implements ProcessHandle.Info {
 
     @Override
     public Optional<Duration> totalCpuDuration() {
-        return Optional.empty();
+        return Optional.of(Duration.ZERO);
     }
 
     @Override
     public Optional<String> user() {
-        return Optional.empty();
+        return Optional.of("darm");
     }
 
     @Override
