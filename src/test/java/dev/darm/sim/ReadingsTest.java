@@ -9,6 +9,7 @@ import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,5 +69,12 @@ class ReadingsTest {
         assertThat(process.user()).isPresent();
         assertThat(process.arguments()).isPresent();
         assertThat(process.totalCpuDuration()).isPresent();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway")
+    void theDefaultFactoryMakesAThreadWithoutWorkToo() {
+        assertThat(inRun(() -> Executors.defaultThreadFactory().newThread(null).getName()))
+                .isEqualTo("pool-1-thread-1");
     }
 }

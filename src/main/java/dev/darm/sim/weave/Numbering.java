@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers that the JDK counts for a whole JVM, for {@link JdkCalls}: each process of a world counts for itself. What a class makes while it is initialised has
@@ -48,15 +49,14 @@ final class Numbering {
     }
 
     /** As {@code Executors.defaultThreadFactory()} makes it. */
-    static Thread newThread(ThreadFactory factory, Runnable work) {
+    static Thread newThread(ThreadFactory factory, @Nullable Runnable work) {
         Map<ThreadFactory, Pool> pools = own().pools;
         Pool pool = pools.get(factory);
         if (pool == null) pools.put(factory, pool = new Pool(pools.size() + 1));
-        return Thread.ofPlatform()
-                .name("pool-" + pool.number + "-thread-" + ++pool.threads)
-                .daemon(false)
-                .priority(Thread.NORM_PRIORITY)
-                .unstarted(work);
+        Thread thread = new Thread(work, "pool-" + pool.number + "-thread-" + ++pool.threads);
+        thread.setDaemon(false);
+        thread.setPriority(Thread.NORM_PRIORITY);
+        return thread;
     }
 
     static long nextRecord(AtomicLong real) {
