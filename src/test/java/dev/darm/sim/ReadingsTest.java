@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -76,5 +81,25 @@ class ReadingsTest {
     void theDefaultFactoryMakesAThreadWithoutWorkToo() {
         assertThat(inRun(() -> Executors.defaultThreadFactory().newThread(null).getName()))
                 .isEqualTo("pool-1-thread-1");
+    }
+
+    /** As generators of ids find the number of their node. */
+    private static final class Ids {
+        static final String CARD;
+
+        static {
+            try {
+                CARD = HexFormat.of()
+                        .formatHex(NetworkInterface.getByInetAddress(InetAddress.getLocalHost())
+                                .getHardwareAddress());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    @Test
+    void aStaticInitialiserFindsACardForTheLocalHost() {
+        assertThat(inRun(() -> Ids.CARD)).isEqualTo("02420afffffe");
     }
 }

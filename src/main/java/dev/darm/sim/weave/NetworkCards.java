@@ -36,7 +36,9 @@ final class NetworkCards {
     }
 
     static @Nullable NetworkInterface having(InetAddress address) throws UnknownHostException {
-        return first(card -> card.inetAddresses().anyMatch(address::equals));
+        NetworkInterface card = first(one -> one.inetAddresses().anyMatch(address::equals));
+        // a static initialiser is shown a card of no machine, and still the local host of this one
+        return card == null && address.equals(Facts.Hosts.getLocalHost()) ? all()[0] : card;
     }
 
     private static @Nullable NetworkInterface first(Predicate<NetworkInterface> sought) throws UnknownHostException {
