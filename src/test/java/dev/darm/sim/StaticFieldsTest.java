@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The static fields of an application, which in a fleet each process has for itself. */
@@ -105,6 +106,19 @@ class StaticFieldsTest {
             }
             """;
 
+    private static final String BARRIER = """
+            public class Shop {
+                static final java.util.concurrent.%s;
+                static String name;
+                public static void open(String to) throws Exception {
+                    name = to;
+                    PLACE.%s;
+                    name = "one who met another node";
+                }
+                public static String look() { return "hello " + name; }
+            }
+            """;
+
     @TempDir
     Path folder;
 
@@ -149,6 +163,16 @@ class StaticFieldsTest {
                     assertThat(looked(cluster, node, look)).isEqualTo("hello " + node);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CyclicBarrier PLACE = new java.util.concurrent.CyclicBarrier(2), await()",
+        "Phaser PLACE = new java.util.concurrent.Phaser(2), arriveAndAwaitAdvance()",
+        "Exchanger<String> PLACE = new java.util.concurrent.Exchanger<>(), exchange(to)"
+    })
+    void threadsOfTwoProcessesDoNotMeetAtAStaticBarrier(String field, String wait) throws Exception {
+        eachProcessHasWhatASingletonHolds(BARRIER.formatted(field, wait));
     }
 
     @ParameterizedTest

@@ -45,6 +45,10 @@ final class ProcessBound {
             "java/lang/Long.getLong",
             "java/lang/Boolean.getBoolean",
             "scala/sys/package$.props",
+            // or the threads of two nodes would meet, and those of one run be counted in the next
+            "java/util/concurrent/CyclicBarrier.<init>",
+            "java/util/concurrent/Phaser.<init>",
+            "java/util/concurrent/Exchanger.<init>",
             // its pools are made behind an interface, and one of them begins work at once
             "io/reactivex/rxjava3/plugins/RxJavaPlugins.initIoScheduler",
             "akka/actor/ActorSystem.create",
