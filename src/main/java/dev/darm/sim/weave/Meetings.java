@@ -31,6 +31,8 @@ final class Meetings {
 
     private static final class Offer {
         private final Exchanger<?> place;
+        private final String host = WorldThread.world().host();
+        private final Object process = Statics.current();
 
         /** First what its thread gives, then what that gets. */
         private @Nullable Object item;
@@ -40,6 +42,11 @@ final class Meetings {
         private Offer(Exchanger<?> place, @Nullable Object item) {
             this.place = place;
             this.item = item;
+        }
+
+        /** The thread of a process that has crashed stays where it is until the run ends. */
+        private boolean isSucceededBy(Offer later) {
+            return host.equals(later.host) && process != later.process;
         }
     }
 
@@ -112,7 +119,7 @@ final class Meetings {
         Offer mine = new Offer(place, item);
         synchronized (OFFERS) {
             for (Offer other : OFFERS) {
-                if (other.place != place || other.taken) continue;
+                if (other.place != place || other.taken || other.isSucceededBy(mine)) continue;
                 Object given = other.item;
                 other.item = item;
                 other.taken = true;

@@ -363,6 +363,26 @@ class LikeRealThreadsTest {
     }
 
     @Test
+    void whatAThreadOfferedBeforeItsProcessCrashedIsNotGivenToTheNext() {
+        Exchanger<String> place = new Exchanger<>();
+        List<String> got = new CopyOnWriteArrayList<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("threads")
+                .program("n1", arguments -> {
+                    ActorSystem.create("threads");
+                    started(() -> got.add(place.exchange("pears")));
+                })
+                .config(LOCAL)
+                .start()) {
+            cluster.run(Duration.ofSeconds(5));
+            cluster.crash("n1");
+            cluster.restart("n1");
+            cluster.run(Duration.ofSeconds(5));
+        }
+
+        assertThat(got).isEmpty();
+    }
+
+    @Test
     void aThreadOfAProcessThatHasCrashedIsNotTheOneThatIsNotified() {
         AtomicInteger woken = new AtomicInteger();
         try (SimulatedCluster cluster = SimulatedCluster.named("threads")
