@@ -125,6 +125,33 @@ class LikeRealThreadsTest {
             barrier.reset();
             return List.of(seen.take(), seen.take(), seen.take());
         });
+        PROGRAMS.put("an action that fails breaks its barrier for all", () -> {
+            CyclicBarrier barrier = new CyclicBarrier(2, () -> {
+                throw new IllegalStateException();
+            });
+            CompletableFuture<String> end = new CompletableFuture<>();
+            started(() -> end.complete(outcome(barrier::await)));
+            while (barrier.getNumberWaiting() == 0) Thread.sleep(1);
+            return outcome(barrier::await) + " " + end.get() + " " + outcome(barrier::await);
+        });
+        PROGRAMS.put("an interrupt of one breaks a barrier for the others", () -> {
+            CyclicBarrier barrier = new CyclicBarrier(3);
+            CompletableFuture<String> end = new CompletableFuture<>();
+            started(() -> end.complete(outcome(barrier::await)));
+            Thread second = started(barrier::await);
+            while (barrier.getNumberWaiting() < 2) Thread.sleep(1);
+            second.interrupt();
+            return end.get() + " " + barrier.isBroken();
+        });
+        PROGRAMS.put("a phaser that is ended lets go of those at its leaves", () -> {
+            Phaser root = new Phaser(1);
+            Phaser leaf = new Phaser(root, 2);
+            CompletableFuture<Integer> end = new CompletableFuture<>();
+            started(() -> end.complete(leaf.arriveAndAwaitAdvance()));
+            while (leaf.getArrivedParties() == 0) Thread.sleep(1);
+            root.forceTermination();
+            return end.get();
+        });
         PROGRAMS.put("phasers in a tree advance together, and keep an interrupt for later", () -> {
             Phaser root = new Phaser(1);
             Phaser leaf = new Phaser(root, 1);
