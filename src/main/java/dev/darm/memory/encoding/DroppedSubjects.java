@@ -37,11 +37,17 @@ final class DroppedSubjects {
 
     /** "3D printer: …", "Lathe - …", and a name whose point {@link InnerPoints} has kept from ending a sentence. */
     private static final Pattern TERM = Pattern.compile("(?<name>(?=[\\p{Lu}\\d])" + WORD + "(?: " + WORD
-            + "){0,3}+)(?: \\([^()]{1,60}\\))?(?::| [-\u2013\u2014]|\u2024) ");
+            + "){0,3}+)(?: \\([^()]{1,60}\\))?(?::|(?<dash> [-\u2013\u2014])|\u2024) ");
 
-    /** Not of a sentence that brings in another thing: "Ivo has a dog. Eats a lot." */
+    /** Only of a sentence that says what the thing is, or gives its measure. Any other may bring in a second thing: "Ivo sells his van. Runs on diesel." */
     private static final Pattern SUBJECT = Pattern.compile("(?<name>(?:The|Our|My)(?: " + WORD + "){1,3}?|(?=\\p{Lu})"
-            + WORD + "(?: (?=[\\p{Lu}\\d])" + WORD + "){0,2}) (?=\\p{Ll})(?:is |(?i:" + VERB + ") (?!an? ))");
+            + WORD + "(?: (?=[\\p{Lu}\\d])" + WORD + "){0,2}) (?=\\p{Ll})"
+            + "(?:(?<plain>is (?:an?|the|our|my) (?!.*\\b(?:an?|the|our|my|his|her|their) )|(?:costs|weighs|measures|lasts|seats|sleeps) \\d)|is |(?i:"
+            + VERB + ") (?!an? ))");
+
+    /** Before a verb these are nouns: "Seats cost 20 euros." */
+    private static final Set<String> ALSO_NOUNS =
+            StopWords.words("costs runs works uses measures seats stands starts ends lives plays offers");
 
     private static final Set<String> ARTICLES = Set.of("the", "our", "my");
 
@@ -77,17 +83,22 @@ final class DroppedSubjects {
             return Optional.empty();
         String first = sentences.getFirst().words();
         Matcher term = TERM.matcher(first);
-        if (!term.lookingAt()) return subject(first);
+        if (!term.lookingAt()) return subject(first, true);
         // in "Ivo: The saw is blunt" it is who speaks
         String rest = first.substring(term.end());
-        if (subject(rest).isPresent() || SpeakerLines.OF_ONESELF.matcher(rest).find()) return Optional.empty();
+        if (subject(rest, false).isPresent()
+                || SpeakerLines.OF_ONESELF.matcher(rest).find()) return Optional.empty();
+        // in "Ivo - new drill" it is who has the thing
+        if (term.group("dash") != null
+                && !CommonWords.has(Assertion.words(term.group("name")).getLast())) return Optional.empty();
         return Optional.of(term.group("name"))
                 .filter(name -> paragraph.item() && TermEntries.names(name) && isAThing(name));
     }
 
-    private static Optional<String> subject(String sentence) {
+    /** @param alone whether the sentence must name no other thing */
+    private static Optional<String> subject(String sentence, boolean alone) {
         Matcher subject = SUBJECT.matcher(sentence);
-        if (!subject.lookingAt()) return Optional.empty();
+        if (!subject.lookingAt() || alone && subject.group("plain") == null) return Optional.empty();
         List<String> words = Assertion.words(subject.group("name"));
         // "Maybe Ivo" and "The kiln also" are more than a subject
         boolean plain = (ARTICLES.contains(words.getFirst()) || !CommonWords.has(words.getFirst()))
@@ -110,6 +121,8 @@ final class DroppedSubjects {
             String words = sentences.get(at).words();
             if (words.startsWith("It ")) continue;
             if (!SUBJECTLESS.matcher(words).lookingAt() || !Assertion.states(words) || words.endsWith(":")) break;
+            List<String> each = Assertion.words(words);
+            if (ALSO_NOUNS.contains(each.getFirst()) && Assertion.verb(each.get(1))) break;
             if (!Terms.frozen(place.complete(words, sentences.get(at - 1).words()))
                     .containsAll(terms)) lacking.add(sentences.get(at));
         }

@@ -55,4 +55,20 @@ class DroppedSubjectsTest {
     void noneIsGivenWhereItMayBeAnother(String item) {
         assertThat(ReadClaims.texts("note.md", item).getLast()).doesNotContain(": ");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "- The key is in the red van. Runs on diesel.",
+                "- Una Roche owns the grey horse. Eats hay only. Weighs 500 kg.",
+                "- Mila likes the Thai place. Opens at five. Closed on Mondays.",
+                "- Our landlord is looking for a tenant. Must be employed and quiet.",
+                "- The boiler needs servicing. Costs 90 euros.",
+                "- The guest is the owner of the grey horse. Eats hay only.",
+                "- The concert is a benefit. Seats cost 20 euros.",
+                "- Ivo - new drill. Weighs 2 kg."
+            })
+    void noneIsGivenWhereTheItemNamesASecondThing(String item) {
+        assertThat(ReadClaims.texts("note.md", item).getLast()).doesNotContain(": ");
+    }
 }
