@@ -104,6 +104,8 @@ final class Continuations {
     private static boolean remarksOnATask(String before, String sentence) {
         return TASK.matcher(before).lookingAt()
                 && beginsAnOrder(sentence)
+                // behind what is done another order is the next task, and still open
+                && (before.startsWith("To do") || sentence.startsWith("Try ") || sentence.startsWith("See "))
                 && Assertion.words(sentence).size() <= LONGEST_REMARK;
     }
 

@@ -44,4 +44,10 @@ class ContinuationsTest {
         assertThat(ReadClaims.texts("note.md", "- [x] Find a book for grandpa.\n  Try Treasure Island."))
                 .containsExactly("Done: Find a book for grandpa\u2024 Try Treasure Island.");
     }
+
+    @Test
+    void theNextTaskIsNotDoneWithTheOneBefore() {
+        assertThat(ReadClaims.texts("note.md", "- [x] Call the vet. Pay the bill in May."))
+                .containsExactly("Done: Call the vet.", "Pay the bill in May.");
+    }
 }
