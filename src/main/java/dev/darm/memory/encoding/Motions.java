@@ -41,13 +41,20 @@ final class Motions {
                     + "(?:(?=[^.\\n]{0,40}\\bsecond)" + WORDS + "{1,60}+(?<second>" + BETWEEN + "))?"
                     + "(?=" + DECIDED + ")");
 
+    /** A piece of a count: a figure, a mark, or one of its words. */
+    private static final String COUNT =
+            "(?:[\\d ,:/\u2013-]|(?:to|for|in|favou?r|against|votes?|yes|no|ayes?|nays?|noes|abstentions?|abstained|abstaining|opposed|and|by|a|majority"
+                    + "|one|two|three|four|five|six|seven|eight|nine|ten|none|all|unanimous(?:ly)?|narrowly|not|(?:the )?(?:motion|proposal)|was"
+                    + "|zu|ja|nein|stimmen?|gegenstimmen?|enthaltung(?:en)?|und|bei|einstimmig|mehrheitlich|(?:der )?antrag|wurde)\\b)";
+
     /** The words before the verdict in a result: "The motion was", "Vote:", or nothing. */
     private static final String BEFORE_A_VERDICT = "(?:(?:" + IT + ") (?:(?:" + HELPERS + ") ){0,3}"
-            + "|(?:vote|result|outcome|decision|ergebnis|abstimmung|beschluss): (?:[^.!?\\n]{0,40}?[ (])??"
+            + "|(?:vote|result|outcome|decision|ergebnis|abstimmung|beschluss): (?:" + COUNT + "|\\(){0,40}?(?<=[ (])"
             + "|(?:(?:not|narrowly|unanimously|einstimmig|mehrheitlich) )?)";
 
-    /** Nothing but the count follows its verdict: "Rejected, 3 to 9", and not "Carried the boxes up". */
+    /** Nothing but the count follows its verdict: "Rejected, 3 to 9", and not "Carried the boxes up" or "Approved unanimously the budget". */
     private static final String RESULT = BEFORE_A_VERDICT + "(?:" + VERDICT + ")"
+            + "(?=" + COUNT + "{0,60}+(?:[.!;()\\n]|$|with(?:out)? |mit |(?<=by )(?:the|those|show|voice|roll) ))"
             + "(?=[.!]|[ \\t]*+(?:\\n|$)|[,:;]? \\(?\\d{1,4} ?(?:[-\u2013:/,]|to|zu|for|in favou?r|votes|yes|ayes)|,? \\(?(?:unanimous|narrowly|einstimmig|without (?:objection|dissent)"
             + "|(?:by|with|mit) (?:\\d|a majority|\\p{L}++ (?:votes?|to|against|abstentions?)\\b)))";
 
@@ -66,15 +73,18 @@ final class Motions {
             Pattern.compile("[.?]\\s{1,12}+(?:[-*+] )?(?iU)(?:" + DECIDED + "|" + RESULT + ")");
 
     /** The result stands behind it, in the next line, or in an item below it. */
-    private static final Pattern ANSWERED =
-            Pattern.compile("(?iU)(?<motion>" + OPEN + ")(?<seconded> (?=[^.\\n]{0,40}\\bsecond(?:ed|s)\\b)" + WORDS
-                    + "{1,60}+\\.)?(?<gap> {1,2}|[ \\t]{0,4}\\n(?:[ \\t]{1,8}[-*+] |[ \\t]{0,8}))" + "(?=" + RESULT
-                    + ")(?<line>(?<![.?] |[.?]  )[^\\n?]{0,200}+(?=\\n|$))?");
+    private static final Pattern ANSWERED = Pattern.compile("(?iU)(?<motion>" + OPEN
+            + ")(?<seconded> (?=[^.\\n]{0,40}\\bsecond(?:ed|s)\\b)(?![^.\\n]{0,60}\\b(?:amend|substitut|(?:motion|proposal) (?:to|that)\\b))"
+            + WORDS
+            + "{1,60}+\\.)?(?<gap> {1,2}|[ \\t]{0,4}\\n(?:[ \\t]{1,8}[-*+] |[ \\t]{0,8}))" + "(?=" + RESULT
+            + ")(?<line>(?<![.?] |[.?]  )[^\\n?]{0,200}+(?=\\n|$))?");
 
     private static final Pattern ENDS_OPEN = Pattern.compile("(?iU)" + OPEN + "$");
 
     private static final Pattern BEGINS_DECIDED =
             Pattern.compile("(?iU)(?:[-*+] )?(?=" + RESULT + ")(?<result>" + WORDS + "{1,200}+(?:[.!]|$))\\s*+");
+
+    private static final Pattern NEXT_MOTION = Pattern.compile("(?iU)" + ASKED);
 
     /** So far from its end a passage is searched for a motion, in characters. */
     private static final int LONGEST_MOTION = 340;
@@ -86,7 +96,10 @@ final class Motions {
         List<Passage> all = new ArrayList<>();
         for (Passage passage : passages) {
             Matcher result = BEGINS_DECIDED.matcher(passage.text());
-            if (all.isEmpty() || !result.lookingAt() || !leadsTo(all.getLast(), passage)) {
+            if (all.isEmpty()
+                    || !result.lookingAt()
+                    || !leadsTo(all.getLast(), passage)
+                    || isAboveItsMotion(passage.text().substring(result.end()))) {
                 all.add(passage);
                 continue;
             }
@@ -99,6 +112,11 @@ final class Motions {
             if (!rest.isEmpty()) all.add(new Passage(passage.uri(), line, passage.heading(), rest, passage.triple()));
         }
         return all;
+    }
+
+    /** Some minutes give the result first; then a motion is the {@code rest} of its paragraph. */
+    private static boolean isAboveItsMotion(String rest) {
+        return NEXT_MOTION.matcher(rest).lookingAt();
     }
 
     private static boolean leadsTo(Passage motion, Passage result) {

@@ -13,8 +13,12 @@ class MotionsTest {
     @ValueSource(strings = {" ", "\n", "\n\n"})
     void aQuestionIsOneClaimWithItsResult(String gap) {
         for (String question : new String[] {"Should the fee be raised to 70 euros", "Motion: Do we move to Celle"})
-            for (String result :
-                    new String[] {"Rejected, 3 to 9.", "Vote: passed 7 to 1.", "The motion failed by one vote."})
+            for (String result : new String[] {
+                "Rejected, 3 to 9.",
+                "Vote: passed 7 to 1.",
+                "Result: the motion passed.",
+                "The motion failed by one vote."
+            })
                 assertThat(ReadClaims.texts("note.md", question + "?" + gap + result))
                         .containsExactly(question + "\uFF1F " + result);
     }
@@ -59,5 +63,19 @@ class MotionsTest {
             })
     void aQuestionWithoutItsResultIsNotLearned(String minutes) {
         assertThat(ReadClaims.texts("note.md", minutes)).noneMatch(claim -> claim.contains("boat"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Shall we sell the boat?\nApproved unanimously the minutes of March.",
+                "Shall we sell the boat?\n\nApproved: 3 votes for the new roof.",
+                "Shall we sell the boat?\nResult: the budget for the roof was approved.",
+                "Motion: Sell the boat.\nDecision: new flag approved.",
+                "Motion: Sell the boat. Una seconded an amendment to keep it. Approved, 7 to 2.",
+                "Rejected, 1 to 9.\nMotion: Sell the boat.\n\nApproved, 8 to 2.\nMotion: Buy a kiln."
+            })
+    void theResultOfAnotherMatterIsNotThatOfTheMotion(String minutes) {
+        assertThat(ReadClaims.texts("note.txt", minutes)).noneMatch(claim -> claim.matches("(?i).*boat.*approved.*"));
     }
 }
