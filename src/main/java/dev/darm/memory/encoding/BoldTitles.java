@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lines in bold print that only name what stands below them. {@link Assertion} takes any year, and the small words of another language, for signs of a statement; so
+ * Lines in bold print that only name what stands below them. {@link Assertion} takes any year for a sign of a statement; so
  * "Budget 2026" would be a claim, and an answer that says nothing.
  */
 final class BoldTitles {
@@ -23,10 +23,14 @@ final class BoldTitles {
     private static final Pattern BOLD =
             Pattern.compile("(\\*\\*|__)(?<words>[\\p{Lu}\\d][^*_:=!?;\\[<]{1,78}+)\\1\\s*+");
 
-    /** Figures that only tell one from others of its kind: the number of a step, and a year or a season unless it says when. */
+    /** The number of a step only tells it from the others. */
     private static final Pattern NUMBER = Pattern.compile(
-            "(?iu)^(?:(?:step|part|day|week|phase|item|option|schritt|teil|\u00E9tape|paso) \\d{1,2}\\b\\.?|\\d{1,2}[.)] )"
-                    + "|(?<!\\b(?:in|since|until|by|from|to|for|seit|bis|ab|en|depuis|desde|hasta) )\\b(?:19|20)\\d\\d(?:[-/\u2013]\\d{2,4})?$");
+            "(?iu)^(?:(?:step|part|day|week|phase|item|option|schritt|teil|\u00E9tape|paso) \\d{1,2}\\b\\.?|\\d{1,2}[.)] )");
+
+    /** So does the year of what comes each year. Behind another word it is the fact: "Built 1975", "Port 2049". */
+    private static final Pattern YEAR = Pattern.compile(
+            "(?iu)(?<=\\b(?:budget|plans?|season|report|accounts|programme|program|agenda|goals|review|outlook|elections?|saison|bilan|haushalt|bericht|temporada))"
+                    + " (?:19|20)\\d\\d(?:[-/\u2013]\\d{2,4})?$");
 
     private static final Pattern DAY = Pattern.compile("(?iu)\\b(?:" + Change.DAYS + ")s?\\b");
 
@@ -47,10 +51,13 @@ final class BoldTitles {
         Matcher bold = BOLD.matcher(lines.get(at));
         if (!bold.matches()) return Optional.empty();
         String title = MarkdownInline.plain(bold.group("words")).strip();
-        String bare = NUMBER.matcher(title).replaceAll("").strip();
+        String numberless = NUMBER.matcher(title).replaceAll("").strip();
+        String bare = YEAR.matcher(numberless).replaceAll("");
         List<String> words = Assertion.words(bare);
         boolean says = Assertion.closed(title)
                 || Assertion.digit(bare)
+                // in another language a warning cannot be told from a title
+                || bare.equals(numberless) && Assertion.states(bare)
                 || DAY.matcher(bare).find()
                 || words.size() > MOST_WORDS
                 || words.stream().anyMatch(word -> VERBS.contains(word) || Statements.negates(word))

@@ -21,7 +21,7 @@ class BoldTitlesTest {
     @Test
     void amongSeveralNoneIsAClaim() {
         assertThat(texts("a.md", """
-                **Besoins pour la chorale**
+                **Besoins**
 
                 - Il faut deux filets neufs.
 
@@ -34,9 +34,7 @@ class BoldTitlesTest {
                 Piet has a ladder.
                 """))
                 .containsExactly(
-                        "Besoins pour la chorale: Il faut deux filets neufs.",
-                        "Olga will ask for offers.",
-                        "Piet has a ladder.");
+                        "Besoins: Il faut deux filets neufs.", "Olga will ask for offers.", "Piet has a ladder.");
     }
 
     @ParameterizedTest
@@ -45,6 +43,11 @@ class BoldTitlesTest {
                 "Dogs stay outside",
                 "Entry 5 euros",
                 "Founded in 1998",
+                "Tower built 1975",
+                "Gate code 2019",
+                "Port 2049",
+                "Bitte die Tür immer abschließen",
+                "La piscine ferme pendant les vacances",
                 "Next concert March 2027",
                 "Le local est sous la mairie"
             })
