@@ -3,6 +3,7 @@ package dev.darm.memory.encoding;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -101,6 +102,10 @@ final class IndentedSections {
         else takes = names && apart && (!markdown || wraps || Assertion.states(name)) && isProse(first, end);
         if (!takes) return false;
         int inset = BlockMarks.indent(lines.get(first));
+        // what stands apart may be code, and nothing would tell it any more
+        UnaryOperator<String> code = SecretsInCode.lineByLine();
+        for (int inner = apart ? first : endOfParagraph(first, end); inner < end; inner++)
+            lines.set(inner, code.apply(lines.get(inner)));
         for (int inner = first; inner < end; inner++) lines.set(inner, BlockMarks.outdented(lines.get(inner), inset));
         if (!names) return true;
         for (int inner = at; inner < below; inner++) lines.set(inner, "");

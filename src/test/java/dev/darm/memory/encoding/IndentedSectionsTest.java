@@ -79,4 +79,14 @@ class IndentedSectionsTest {
         assertThat(texts("a.txt", "Ann Lee\n    Keeps the keys of the hall.\n".repeat(10_000)))
                 .hasSize(10_000);
     }
+
+    @Test
+    void codeWithinASectionLosesItsSecrets() {
+        assertThat(
+                        texts(
+                                "a.md",
+                                "A.  Server\n\n    It needs these settings.\n\n    password: hunter2x9\n    DB_PASSWORD=hunter3x9\n"))
+                .isNotEmpty()
+                .noneMatch(claim -> claim.contains("hunter"));
+    }
 }
