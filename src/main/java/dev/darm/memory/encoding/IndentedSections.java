@@ -32,6 +32,13 @@ final class IndentedSections {
     private static final Pattern NO_NAME = Pattern.compile(
             "(?:Hi|Hello|Hey|Dear|Hallo|Liebe[rs]?|Bonjour|Hola)\\b.*|(?i).*\\b(?:examples?|outputs?|errors?|messages?|usage)");
 
+    /** Right above an indented line this begins a sentence: "Our new treasurer" above "Bo Lund starts in May." */
+    private static final Pattern HANGS = Pattern.compile("(?:Our|My|Their|His|Her|Yesterday|Today|Tomorrow) ");
+
+    /** Words at the end of a name that only look like verbs. */
+    private static final Pattern NO_VERB = Pattern.compile(
+            "(?:report|update|review|note|list|result|change|request|record|cost|question|link)s?|business|news|hours");
+
     private final List<String> lines;
     private final boolean markdown;
     private final boolean unmarked;
@@ -94,11 +101,18 @@ final class IndentedSections {
         String name =
                 Texts.folded(markdown ? MarkdownInline.plain(words) : words).strip();
         boolean names = isAName(name);
+        boolean tells = names && tells(Texts.words(REMARK.matcher(name).replaceFirst("")));
         boolean apart = first > below;
         boolean takes;
         // the other numbered items are read as a list, and in Markdown what stands apart below a bare name is code
-        if (!marked) takes = names && unmarked && !(markdown && apart) && areAllProse(first, end);
-        else if (mark.group("number") == null) takes = (names || apart) && isProse(first, end);
+        if (!marked)
+            takes = names
+                    && !tells
+                    && unmarked
+                    && (apart || !HANGS.matcher(name).lookingAt())
+                    && !(markdown && apart)
+                    && areAllProse(first, end);
+        else if (mark.group("number") == null) takes = (names && !tells || apart) && isProse(first, end);
         else takes = names && apart && (!markdown || wraps || Assertion.states(name)) && isProse(first, end);
         if (!takes) return false;
         int inset = BlockMarks.indent(lines.get(first));
@@ -108,7 +122,7 @@ final class IndentedSections {
             lines.set(inner, code.apply(lines.get(inner)));
         for (int inner = first; inner < end; inner++) lines.set(inner, BlockMarks.outdented(lines.get(inner), inset));
         if (!names) return true;
-        for (int inner = at; inner < below; inner++) lines.set(inner, "");
+        if (!tells) for (int inner = at; inner < below; inner++) lines.set(inner, "");
         Map.Entry<Integer, String> outer = titles.floorEntry(end);
         titles.putIfAbsent(end, outer == null ? "" : outer.getValue());
         titles.put(at, INITIAL.matcher(line).matches() ? line : name);
@@ -122,11 +136,26 @@ final class IndentedSections {
                 || NO_NAME.matcher(name).matches()) return false;
         String bare = REMARK.matcher(name).replaceFirst("");
         List<String> words = Texts.words(bare);
-        if (words.size() > MOST_WORDS || StopWords.isFunction(words.getLast())) return false;
+        if (words.size() > MOST_WORDS || StopWords.isFunction(words.getLast()) && !bare.endsWith(" one")) return false;
         return !Assertion.states(bare)
                 || !words.getLast().endsWith("ed")
                         && words.subList(0, words.size() - 1).stream()
                                 .allMatch(word -> Character.isUpperCase(word.charAt(0)) || word.matches("and|of|&"));
+    }
+
+    /** Whether {@code words} have a verb behind a subject: "Hall closed", "Ann Lee resigns", "Una owes Bo". As a heading they would be no claim. */
+    private static boolean tells(List<String> words) {
+        for (int at = 1; at < words.size(); at++) {
+            String word = words.get(at);
+            if (isCapital(word) || NO_VERB.matcher(word).matches() || !isCapital(words.get(at - 1))) continue;
+            boolean amongNames = at > 1 || at + 1 < words.size() && isCapital(words.get(at + 1));
+            if (Assertion.verb(word) || word.endsWith("ed") || word.endsWith("s") && amongNames) return true;
+        }
+        return false;
+    }
+
+    private static boolean isCapital(String word) {
+        return Character.isUpperCase(word.charAt(0));
     }
 
     private boolean areAllProse(int from, int end) {

@@ -89,4 +89,26 @@ class IndentedSectionsTest {
                 .isNotEmpty()
                 .noneMatch(claim -> claim.contains("hunter"));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Yesterday Ann Lee met",
+                "The Treasurer thanked",
+                "Our new treasurer",
+                "Ann Lee resigns",
+                "Una owes Ivo",
+                "Hall closed"
+            })
+    void aLineThatTellsSomethingIsStillLearned(String line) {
+        assertThat(texts("a.txt", line + "\n    Bo Lund starts in May.\n")).anyMatch(claim -> claim.contains(line));
+    }
+
+    @Test
+    void anItemThatTellsSomethingIsAClaimAndHeadsItsParagraph() {
+        assertThat(placed(
+                        "a.md", "b) Motion carried\n\n    We buy a kiln.\n\nc) Option one\n\n    We sell the boat.\n"))
+                .anyMatch(claim -> claim.startsWith("1 ") && claim.endsWith("Motion carried"))
+                .contains("3 [Motion carried] We buy a kiln.", "7 [Option one] We sell the boat.");
+    }
 }
