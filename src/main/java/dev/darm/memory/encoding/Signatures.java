@@ -17,9 +17,10 @@ final class Signatures {
     private static final Pattern SUBMITTED = Pattern.compile(
             "(?i)(?:(?:minutes )?respectfully submitted(?: by)?|(?:minutes )?submitted by|minutes (?:taken|recorded|prepared|written) by)(?:[,:] *+| ++|$)");
 
-    /** "In friendship,". */
-    private static final Pattern CLOSING =
-            Pattern.compile("(?!(?:Dear|Hi|Hello|Hey)\\b)\\p{Lu}\\p{Ll}++(?: \\p{L}++){0,3},");
+    /** Not any words before a comma: those below "Absent," or "Congratulations," have signed nothing. */
+    private static final Pattern CLOSING = Pattern.compile(
+            "(?i)(?:(?:\\p{L}++ ){0,3}(?:regards|wishes|sincerely|faithfully|respectfully|truly|cordially|yours)|signed|best|cheers"
+                    + "|(?:in|with) (?:friendship|peace|solidarity|service|gratitude|thanks|love|the light)),");
 
     private static final Pattern SIGNER = Pattern.compile(
             "(?<name>\\p{Lu}[\\p{L}.'\u2019-]{0,30}+(?: (?:van |von |de )?\\p{Lu}[\\p{L}.'\u2019-]{0,30}+){0,3})(?:(?:, | [-\u2013\u2014] | \\()(?<office>[^(),]{4,60}?)[).]?|,)?");
@@ -91,10 +92,16 @@ final class Signatures {
         }
         boolean whole = office.isPresent()
                 ? OFFICE.matcher(office.get()).matches()
-                : !OFFICE.matcher(words).matches();
+                : !OFFICE.matcher(words).matches() && isAName(words);
         return whole && (end == lines.size() || lines.get(end).isBlank())
                 ? Optional.of(new Signer(Texts.withoutClosing(signer.group("name"), "."), office, end))
                 : Optional.empty();
+    }
+
+    /** "Friday" and "Next Meeting" are none. */
+    private static boolean isAName(String words) {
+        List<String> each = Assertion.words(words);
+        return each.size() > 1 && !each.stream().allMatch(CommonWords::has);
     }
 
     private boolean goesOn(int from) {

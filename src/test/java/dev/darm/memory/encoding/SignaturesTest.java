@@ -25,7 +25,7 @@ class SignaturesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a.md|[Ann Lee](/ann)", "a.rst|`Ann Lee`_", "a.txt|Ann Lee"})
-    void anyClosingPhraseWillDoAboveAnOffice(String kind) {
+    void anotherClosingPhraseWillDoAboveAnOffice(String kind) {
         int bar = kind.indexOf('|');
 
         assertThat(texts(
@@ -47,5 +47,18 @@ class SignaturesTest {
                         "a.md",
                         "The roof is tight.\n\nRespectfully submitted,\nAnn Lee\n\nTreasurer\n\nWe have 40 euros.\n"))
                 .contains("Respectfully submitted by Ann Lee.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Absent,\n\nAnn Lee, Secretary",
+                "Congratulations,\n\nAnn Lee, new President",
+                "Good morning,\n\nMr. Lund, Chair",
+                "Submitted by\n\nFriday",
+                "Respectfully submitted,\n\nNext Meeting"
+            })
+    void whoIsOnlyNamedHasNotSigned(String lines) {
+        assertThat(texts("a.md", "The roof is tight.\n\n" + lines + "\n")).noneMatch(claim -> claim.contains(" by "));
     }
 }
