@@ -97,7 +97,9 @@ record NoteFacts(
         List<String> block = lines.stream().takeWhile(line -> !line.isBlank()).toList();
         boolean are = block.size() < lines.size()
                 && block.stream().anyMatch(STAMP.asMatchPredicate())
-                && block.stream().allMatch(BlockMarks::keyValue);
+                && block.stream().allMatch(BlockMarks::keyValue)
+                // with more it is the first record of a log
+                && lines.stream().filter(STAMP.asMatchPredicate()).count() == 1;
         return are ? Optional.of(before(lines, 0, block.size())) : Optional.empty();
     }
 

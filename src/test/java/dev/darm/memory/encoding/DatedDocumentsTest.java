@@ -76,4 +76,12 @@ class DatedDocumentsTest {
         assertThat(placed("news.md", "## v1.2 (2026-04-09)\n## Mends\n- Fixed the wick.\n"))
                 .contains("3 [Mends › 2026-04-09] Fixed the wick.");
     }
+
+    @Test
+    void theFirstRecordOfALogDoesNotDateTheOthers() {
+        String log =
+                "Host: db1\nDate: 2019-05-14T08:10:00\n\nHost: db2\nDate: 2019-06-02T09:00:00\nError: fan is broken\n";
+
+        assertThat(placed("a.md", log)).contains("2 [] Date: 2019-05-14T08:10:00", "6 [] Error: fan is broken");
+    }
 }
