@@ -36,6 +36,10 @@ final class WikiTemplates {
     /** The names that the words in such a box have, where they have one. */
     private static final Pattern OF_A_BOX = Pattern.compile("(?i)(^|\\|) *+(?:text|content|message|[1-9]) *+= *+");
 
+    /** The names of its message and of its look; any other field of a box is a fact. */
+    private static final Pattern OWN_FIELD = Pattern.compile(
+            "(?i)text|content|message|[1-9]|.*(?:image|icon|type|style|class|colou?r|width|align|small|size).*");
+
     private static final Pattern NAMED_VALUE = Pattern.compile("(?:^|\\|) *+[\\w -]{1,40}=[^|]*");
 
     /** A value of a box that has a name, with the bars of the links and templates in it. */
@@ -68,6 +72,11 @@ final class WikiTemplates {
     static Kind kind(String text) {
         if (BOX.matcher(text).lookingAt()) return Kind.BOX;
         return text.startsWith("{{#seo:") ? Kind.UNSEEN : Kind.OTHER;
+    }
+
+    /** Whether the field {@code name} of a box is its message or a part of its look. */
+    static boolean isOwnField(String name) {
+        return OWN_FIELD.matcher(name.strip()).matches();
     }
 
     /** The message in a {@code line} of a box, which begins with the box's name or a bar. */

@@ -110,12 +110,19 @@ final class WikiText {
             if (closing >= 0) said = said.substring(0, closing) + said.substring(closing + 2);
         }
         if (kind == Kind.UNSEEN) return "";
-        if (kind == Kind.BOX) return line(said.startsWith("|") ? WikiTemplates.inBox(said) : said);
         Matcher field = FIELD.matcher(said);
+        if (kind == Kind.BOX && (!field.matches() || WikiTemplates.isOwnField(field.group(1)))) return inBox(said);
         if (!field.matches()) return said.startsWith("|") ? "" : line(said);
         // without a value it would lead in what follows
         String value = inline(field.group(2));
         return value.isEmpty() ? "" : "- " + field.group(1).strip().replace('_', ' ') + ": " + value;
+    }
+
+    private String inBox(String said) {
+        if (!said.startsWith("|")) return line(said);
+        String message = line(WikiTemplates.inBox(said));
+        // it would run into the field above it
+        return !message.isEmpty() && plain.getLast().startsWith("- ") ? "- " + message : message;
     }
 
     private String line(String line) {

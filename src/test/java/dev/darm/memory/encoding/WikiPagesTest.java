@@ -93,4 +93,13 @@ class WikiPagesTest {
                 .containsExactly(
                         "Minimum — 2 shelves, 1 cone.", "For Best Results — 6 shelves.", "Cone: Six; Heat: 1220");
     }
+
+    @Test
+    void theOtherFieldsOfABoxAreLearned() {
+        assertThat(
+                        texts(
+                                "a.mw",
+                                "{{Warning\n|title=Never fire it wet\n|text=The door is hot.\n|type=red\n}}\n\n{{Info\n|owner=Ann Lee\n}}\n"))
+                .containsExactly("title: Never fire it wet", "The door is hot.", "owner: Ann Lee");
+    }
 }
