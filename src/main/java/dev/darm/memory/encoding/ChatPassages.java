@@ -105,9 +105,12 @@ final class ChatPassages {
     private static final Pattern QUESTION =
             Pattern.compile("((?:[^.!?\\n]|(?<=[\\p{Ll}\\d])\\.(?=[\\p{Ll}\\d])){3,160}+\\?)(?![\\w%&-]++=)");
 
-    /** Beside names, the words of a question that only asks for an answer to the one before. */
-    private static final Set<String> CALLING = StopWords.words(
-            "anyone anybody someone somebody nobody else hello ping guys folks and or you what how about any ideas thoughts please");
+    /** As a name does, they make a question one that only asks for an answer to the one before. */
+    private static final Set<String> CALLING =
+            StopWords.words("anyone anybody someone somebody nobody hello ping guys folks ideas thoughts");
+
+    /** They may stand beside those. Alone they ask anew: "how?", "and you?". */
+    private static final Set<String> BESIDE_A_CALL = StopWords.words("else and or you what how about any please");
 
     private static final Pattern MESSAGE_TIME = Pattern.compile("\u203A \\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}$");
     private static final int FEWEST = 3;
@@ -415,7 +418,11 @@ final class ChatPassages {
     }
 
     private boolean onlyCalls(String question) {
-        return Assertion.words(question).stream().allMatch(word -> names.contains(word) || CALLING.contains(word));
+        List<String> words = Assertion.words(question);
+        List<String> called =
+                words.stream().filter(word -> !BESIDE_A_CALL.contains(word)).toList();
+        return (words.isEmpty() || !called.isEmpty())
+                && called.stream().allMatch(word -> names.contains(word) || CALLING.contains(word));
     }
 
     /** Without the questions at its end, which would make all of it one; as it is where it only asks. */

@@ -31,4 +31,10 @@ class ChatRepliesTest {
         assertThat(headingOfTheReplyTo("who wants rain jackets?\nI have tickets to give away\nOsk?"))
                 .doesNotContain("jackets");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"and you?", "how?", "what?"})
+    void aShortQuestionThatCallsOnNobodyIsANewOne(String question) {
+        assertThat(headingOfTheReplyTo("who wants rain jackets?\n" + question)).doesNotContain("jackets");
+    }
 }
