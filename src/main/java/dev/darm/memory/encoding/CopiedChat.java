@@ -2,11 +2,13 @@ package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * A chat that was copied from the window of Slack, Teams or Discord: a name and a time on one line or on two, and the words below them. A timetable and a diary look the
- * same, so there must be several people who take turns, speak of themselves, and do not keep to round times.
+ * same, so there must be several people who answer each other soon, speak of themselves, and do not keep to round times.
  */
 final class CopiedChat {
 
@@ -26,6 +28,9 @@ final class CopiedChat {
 
     /** Of a message in the mean, with its head and blank lines. */
     private static final int MOST_LINES = 15;
+
+    /** Somebody answers within so many minutes; the entries of a day lie further apart. */
+    private static final int SOONEST_MINUTES_MAX = 15;
 
     private static final int LONGEST_HEAD = 120;
 
@@ -73,7 +78,7 @@ final class CopiedChat {
             "\\d{1,3} repl(?:y|ies)|Last reply .*|View thread|\\(edited\\)|Edited|(?::[\\w+-]{1,40}:)++|(?:like|heart|laugh) \\d{1,3}");
 
     private static final Pattern PERSONAL =
-            Pattern.compile("(?i)\\b(?:i|my|me|we|you|thanks|ich|wir|du|danke|je|merci|yo|gracias)\\b");
+            Pattern.compile("(?i)\\b(?:i|my|me|you|thanks|ich|du|danke|je|merci|yo|gracias)\\b");
 
     /**
      * @param from the index of its first line
@@ -142,7 +147,38 @@ final class CopiedChat {
         long round = heads.stream()
                 .filter(head -> Integer.parseInt(head.time().group("minute")) % 5 == 0)
                 .count();
-        return people() > 1 && people() < heads.size() && 3 * personal >= heads.size() && 4 * round <= 3 * heads.size();
+        long things = heads.stream().filter(head -> isAThing(head.name())).count();
+        return isAnswered()
+                && 2 * things <= heads.size()
+                && people() < heads.size()
+                && 3 * personal >= heads.size()
+                && 4 * round <= 3 * heads.size();
+    }
+
+    private boolean isAnswered() {
+        for (int at = 1; at < heads.size(); at++) {
+            Head before = heads.get(at - 1);
+            long minutes = Duration.between(
+                            clock(before.time()), clock(heads.get(at).time()))
+                    .toMinutes();
+            if (minutes >= 0
+                    && minutes <= SOONEST_MINUTES_MAX
+                    && !before.name().equals(heads.get(at).name())) return true;
+        }
+        return false;
+    }
+
+    /** "Lunch" and "Alarm rang again"; not "Bill Green", whose words are common too. */
+    private static boolean isAThing(String name) {
+        List<String> words = Texts.words(name);
+        boolean small = words.stream().skip(1).anyMatch(word -> Character.isLowerCase(word.charAt(0)));
+        return words.size() == 1
+                ? CommonWords.has(name.toLowerCase(Locale.ROOT))
+                : small
+                        && Assertion.words(name).stream()
+                                        .filter(CommonWords::has)
+                                        .count()
+                                > 1;
     }
 
     private long people() {

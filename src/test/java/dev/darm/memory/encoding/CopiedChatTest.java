@@ -93,6 +93,10 @@ class CopiedChatTest {
             strings = {
                 "Yoga\n9:00 AM\nWe stretch.\n\nChoir\n10:30 AM\nYou sing.\n\nYoga\n5:15 PM\nWe rest.",
                 "Monday\n9:14\nI ran.\n\nTuesday\n9:22\nI swam.\n\nMonday\n9:31\nI slept.",
+                "Celle 9:14 AM\nYou leave.\n\nUelzen 10:42 AM\nYou change.\n\nCelle 6:31 PM\nYou are back.",
+                "Milk 2:14 AM\nI gave her 90 ml.\n\nSleep 2:22 AM\nIn my bed.\n\nMilk 6:31 AM\nShe took 60 ml.",
+                "[10:14] Alarm for the shop\nI looked.\n[10:22] Started the pump\nNo use.\n[10:31] Alarm for the shop\nI called Ivo.",
+                "web01 \u2014 10:14\nWe need room.\ndb02 \u2014 10:17\nBackup failed.\nweb01 \u2014 10:23\nRestarted.",
                 "Celle\n9:14\nPlatform 2\n\nUelzen\n9:42\nPlatform 1\n\nCelle\n10:31\nPlatform 3"
             })
     void aTimetableOrADiaryIsNoChat(String text) {
