@@ -10,9 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,7 @@ final class CopiedChat {
     /** Somebody answers within so many minutes; the entries of a day lie further apart. */
     private static final int SOONEST_MINUTES_MAX = 15;
 
+    private static final int MOST_BADGES = 3;
     private static final int LONGEST_HEAD = 120;
 
     private static final String WEEKDAY = "(?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day";
@@ -48,7 +51,13 @@ final class CopiedChat {
     private static final String NO_NAME = "(?!(?i:" + NEAR_DAY
             + "|tomorrow|tonight|maybe|around|about|at|by|until|before|after|from|say|ok|okay|yes|no|sure|thanks|done)\\b)";
 
-    private static final String BEHIND_A_NAME = "(?: \\([^():]{1,40}\\))?(?: APP| BOT)?";
+    /** The picture that somebody shows beside the name. */
+    private static final String STATUS = ":[\\w+-]{1,40}+:";
+
+    /** Discord and Slack have these between a name and its time. */
+    private static final String BADGE = "APP|BOT|OP|Role icon, [^\u2014]{1,40}?|\\[[^\\]]{1,4}],?|" + STATUS;
+
+    private static final String BEHIND_A_NAME = "(?: \\([^():]{1,40}\\))?(?: APP| BOT| ?" + STATUS + ")?";
 
     /** A name, or a nickname of one word. */
     private static final String WHO = NO_NAME
@@ -60,7 +69,12 @@ final class CopiedChat {
 
     private static final Pattern NAME = Pattern.compile(WHO);
     private static final Pattern ANY_NAME = Pattern.compile(ANYBODY);
-    private static final Pattern TIME = Pattern.compile("(?:\u2014 )?\\[?" + WHEN + "]?");
+    private static final Pattern TIME = Pattern.compile("(?:(?:" + BADGE + ") )?(?<dash>\u2014 )?\\[?" + WHEN + "]?");
+    private static final Pattern BETWEEN = Pattern.compile(BADGE + "|\u2014");
+
+    /** The end of a head that is not understood: in another language, or with "2 hours ago". */
+    private static final Pattern ODD_HEAD = Pattern.compile(
+            "(?:(?:^| )\u2014 .{0,30}\\d:\\d\\d(?: Uhr|[ \u202F][AP]M)?|  (?:\\d{1,2}:\\d\\d[ \u202F][AP]M|(?:\\d{1,2}|an?) \\p{Ll}{3,7} ago))\\s*+$");
 
     /** As Discord, Teams and Slack have them. A blank and a bare time behind a name are those of a {@link Transcript}, which counts from its beginning. */
     private static final List<Pattern> IN_ONE_LINE = List.of(
@@ -75,7 +89,7 @@ final class CopiedChat {
 
     /** Lines that the window shows around the words. */
     private static final Pattern FURNITURE = Pattern.compile(
-            "\\d{1,3} repl(?:y|ies)|Last reply .*|View thread|\\(edited\\)|Edited|(?::[\\w+-]{1,40}:)++|(?:like|heart|laugh) \\d{1,3}");
+            "\\d{1,3} repl(?:y|ies)|Last reply .*|.{0,30}View thread|\\+\\d{1,3}|Image|\\(edited\\)|Edited|(?::[\\w+-]{1,40}:)++|(?:like|heart|laugh) \\d{1,3}");
 
     private static final Pattern PERSONAL =
             Pattern.compile("(?i)\\b(?:i|my|me|you|thanks|ich|du|danke|je|merci|yo|gracias)\\b");
@@ -84,7 +98,16 @@ final class CopiedChat {
      * @param from the index of its first line
      * @param to that behind its last
      */
-    private record Head(String name, MatchResult time, int from, int to) {}
+    private record Head(String name, MatchResult time, Form form, int from, int to) {}
+
+    /** How the name is set off from the time. */
+    private enum Form {
+        DASH,
+        BRACKETS,
+        /** As words that somebody wrote may be: "Room B 11:30 AM". */
+        ONE_BLANK,
+        APART
+    }
 
     private final List<String> lines;
     private final List<Head> heads = new ArrayList<>();
@@ -101,6 +124,17 @@ final class CopiedChat {
                 above++;
             }
         }
+        keepToOneForm();
+    }
+
+    /** A line of another form than most heads have is one only with a name that these have. */
+    private void keepToOneForm() {
+        List<Head> most = Stream.of(Form.values())
+                .map(form -> heads.stream().filter(head -> head.form() == form).toList())
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow();
+        Set<String> names = most.stream().map(Head::name).collect(Collectors.toSet());
+        heads.removeIf(head -> !names.contains(head.name()));
     }
 
     /** The passages of {@code lines}; empty where they are no such chat. */
@@ -125,18 +159,42 @@ final class CopiedChat {
         String first = line(at);
         for (Pattern form : IN_ONE_LINE) {
             Matcher both = form.matcher(first);
-            if (both.matches()) return Optional.of(new Head(both.group("name"), both.toMatchResult(), at, at + 1));
+            if (both.matches())
+                return Optional.of(new Head(both.group("name"), both.toMatchResult(), form(at), at, at + 1));
         }
-        int second = line(at + 1).equals("\u2014") ? at + 2 : at + 1;
+        Optional<Head> previewed = previewed(at);
+        if (previewed.isPresent()) return previewed;
+        int second = at + 1;
+        while (second <= at + MOST_BADGES && BETWEEN.matcher(line(second)).matches()) second++;
         Matcher time = TIME.matcher(timeAbove ? first : line(second));
         if (!time.matches()) return Optional.empty();
         boolean bare = time.group("half") == null && time.group("day") == null;
         // Slack has a bare time before a further message of the same author
         if (bare && !heads.isEmpty() && heads.getLast().time().group("half") != null) return Optional.empty();
+        boolean dash = time.group("dash") != null || line(second - 1).equals("\u2014");
         Matcher name = (bare ? NAME : ANY_NAME).matcher(timeAbove ? line(second) : first);
         return name.matches()
-                ? Optional.of(new Head(name.group("name"), time.toMatchResult(), at, second + 1))
+                ? Optional.of(new Head(
+                        name.group("name"), time.toMatchResult(), dash ? Form.DASH : Form.APART, at, second + 1))
                 : Optional.empty();
+    }
+
+    /** Of a head in one line. */
+    private Form form(int at) {
+        if (line(at).contains(" \u2014 ")) return Form.DASH;
+        if (line(at).startsWith("[")) return Form.BRACKETS;
+        return lines.get(at).strip().contains("  ") ? Form.APART : Form.ONE_BLANK;
+    }
+
+    /** Teams begins with the first words and "by" whom they are; name and time follow in either order. */
+    private Optional<Head> previewed(int at) {
+        if (!line(at).contains(" by ")) return Optional.empty();
+        for (int name = at + 1; name <= at + 2; name++) {
+            Matcher time = TIME.matcher(line(name == at + 1 ? at + 2 : at + 1));
+            if (time.matches() && line(at).endsWith(" by " + line(name)))
+                return Optional.of(new Head(line(name), time.toMatchResult(), Form.APART, at, at + 3));
+        }
+        return Optional.empty();
     }
 
     private boolean isOne() {
@@ -213,11 +271,30 @@ final class CopiedChat {
                 day = inWords(line(last));
                 end = last;
             }
+            int odd = oddHead(head.to(), end);
+            // a time alone has its name above it
+            int said = odd < end && odd > head.to() && lines.get(odd).startsWith(" ") ? odd - 1 : odd;
             RecordedMessage message = new RecordedMessage(
-                    head.name(), words(head.to(), end), own.map(date -> date.atTime(clock(head.time()))));
+                    head.name(), words(head.to(), said), own.map(date -> date.atTime(clock(head.time()))));
             passages.addAll(reader.said(message, Math.min(BlockMarks.behindBlank(lines, head.to()), end) + 1));
+            if (odd < end) passages.addAll(ofNobody(uri, odd + 1, end));
         }
         return passages;
+    }
+
+    /** The index of the first head from {@code from} on that was not understood; {@code to} where there is none. */
+    private int oddHead(int from, int to) {
+        int at = from;
+        while (at < to
+                && (line(at).isEmpty() || !ODD_HEAD.matcher(lines.get(at)).find())) at++;
+        return at;
+    }
+
+    /** Lines whose author is not known, as any text is read. */
+    private List<Passage> ofNobody(String uri, int from, int to) {
+        return PlainPassages.of(uri, lines.subList(from, to)).stream()
+                .map(one -> new Passage(uri, one.firstLine() + from, one.heading(), one.text(), one.triple()))
+                .toList();
     }
 
     private String words(int from, int to) {

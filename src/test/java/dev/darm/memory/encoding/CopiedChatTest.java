@@ -102,4 +102,38 @@ class CopiedChatTest {
     void aTimetableOrADiaryIsNoChat(String text) {
         assertThat(CopiedChat.read("note.txt", List.of(text.split("\n")))).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s\n10:%d AM|Una\nAPP  10:44 AM",
+                "%s\n10:%d AM|Una\n:palm_tree:  10:44 AM",
+                "%s  10:%d AM|Una:kiln:  10:44 AM",
+                "%s\n10:%d AM|I own the van. by Una\n10:44 AM\nUna",
+                "%s \u2014 10:%d AM|Una\nOP\n \u2014 10:44 AM",
+                "%s \u2014 10:%d AM|Una\n[KILN]\n \u2014 10:44 AM",
+                "%s \u2014 10:%d AM|Una\nRole icon, Warden \u2014 10:44 AM"
+            })
+    void whatStandsBesideANameDoesNotHideIt(String heads) {
+        String[] each = heads.split("\\|");
+
+        assertThat(ReadClaims.texts(
+                        "note.txt", chat(each[0]) + "+2\n3 days agoView thread\n" + each[1] + "\nI own the van.\n"))
+                .endsWith("Ivo Renshaw: I will order a switch.", "Una: I own the van.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Una\n  2 hours ago", "Una  1 day ago", "Una \u2014 gestern um 15:22 Uhr"})
+    void belowAHeadThatIsNotUnderstoodNobodySpeaks(String head) {
+        assertThat(ReadClaims.texts("note.txt", chat("%s\n10:%d AM") + head + "\nI own the van.\n"))
+                .endsWith("Ivo Renshaw: I will order a switch.", "I own the van.");
+    }
+
+    @Test
+    void aPlaceAndATimeThatWereSaidAreNoHead() {
+        assertThat(ReadClaims.texts("note.txt", chat("[10:%2$d AM] %1$s") + "Room B 11:30 AM\nI bring the cake.\n")
+                        .getLast())
+                .startsWith("Ivo Renshaw: ")
+                .contains("Room B 11:30 AM");
+    }
 }
