@@ -85,6 +85,10 @@ final class CopiedChat {
     /** The line between two days. */
     private static final Pattern DIVIDER = Pattern.compile(NEAR_DAY + "|(?:" + WEEKDAY + ",? )?" + IN_WORDS);
 
+    /** Below such a line a day is the rest of its sentence. */
+    private static final Pattern BEFORE_A_DAY =
+            Pattern.compile("(?i)(?:\\b(?:on|until|till|by|from|is|for|before|after|since)|(?<!:[\\w+-]{1,40}):)$");
+
     private static final Pattern IN_FIGURES = Pattern.compile("(\\d{1,2})([-/.])(\\d{1,2})\\2(\\d{2}|\\d{4})");
 
     /** Lines that the window shows around the words. */
@@ -258,16 +262,25 @@ final class CopiedChat {
                 .filter(_ -> heads.stream().allMatch(head -> head.time().group("day") == null));
         for (int at = 0; at < preamble.size(); at++)
             if (DIVIDER.matcher(line(at)).matches()) day = inWords(line(at));
+        boolean divided = false;
         for (int number = 0; number < heads.size(); number++) {
             Head head = heads.get(number);
             String written = head.time().group("day");
+            // another day has begun, and nothing says which
+            if (written != null
+                    || number > 0
+                            && !divided
+                            && clock(head.time())
+                                    .isBefore(clock(heads.get(number - 1).time()))) day = Optional.empty();
             Optional<LocalDate> own = written == null ? day : day(written, dayFirst);
             int end = end(number);
             // a day right below the head is what was said
             int last = BlockMarks.beforeBlank(lines, end);
-            if (last > head.to()
+            divided = last > head.to()
                     && number + 1 < heads.size()
-                    && DIVIDER.matcher(line(last)).matches()) {
+                    && DIVIDER.matcher(line(last)).matches()
+                    && !BEFORE_A_DAY.matcher(line(last - 1)).find();
+            if (divided) {
                 day = inWords(line(last));
                 end = last;
             }

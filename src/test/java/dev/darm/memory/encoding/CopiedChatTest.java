@@ -136,4 +136,19 @@ class CopiedChatTest {
                 .startsWith("Ivo Renshaw: ")
                 .contains("Room B 11:30 AM");
     }
+
+    @Test
+    void aDayThatWasSaidDatesNothing() {
+        String chat = chat("%s\n10:%d AM").replace("The key is with me.", "My party is on\nMay 5th, 2026");
+
+        assertThat(ReadClaims.placed("2026-03-04.txt", chat))
+                .anyMatch(claim -> claim.endsWith("May 5th, 2026"))
+                .noneMatch(claim -> claim.contains("2026-05-05"));
+    }
+
+    @Test
+    void aMessageOfTheNextMorningHasNotTheDayOfTheEvening() {
+        assertThat(ReadClaims.placed("2026-03-04.txt", chat("%s\n10:%d PM") + "mila_b\n8:03 AM\nI leave tomorrow.\n"))
+                .endsWith("14 [mila_b] mila_b: I leave tomorrow.");
+    }
 }
