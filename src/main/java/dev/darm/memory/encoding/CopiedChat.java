@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -311,6 +312,11 @@ final class CopiedChat {
     }
 
     private String words(int from, int to) {
+        List<String> written = new ArrayList<>(lines.subList(from, to));
+        // in one line its code could not be told any more
+        SecretsInCode.withhold(written);
+        UnaryOperator<String> code = SecretsInCode.lineByLine();
+        written.replaceAll(line -> BlockMarks.indent(line) > 0 ? code.apply(line) : line);
         List<String> said = new ArrayList<>();
         for (int at = from; at < to; at++) {
             boolean counts = line(at).matches("\\d{1,3}") && line(at - 1).startsWith(":");
@@ -319,7 +325,7 @@ final class CopiedChat {
             if (!counts
                     && !further
                     && !FURNITURE.matcher(line(at)).matches()
-                    && !lines.get(at).isBlank()) said.add(lines.get(at).strip());
+                    && !lines.get(at).isBlank()) said.add(written.get(at - from).strip());
         }
         // the end of a line ends a sentence, which folding would hide
         return String.join("\n", said).replaceAll("(?<=[\\p{L}\\d])\n(?=\\p{Lu})", ". ");

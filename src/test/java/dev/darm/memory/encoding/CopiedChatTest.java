@@ -151,4 +151,12 @@ class CopiedChatTest {
         assertThat(ReadClaims.placed("2026-03-04.txt", chat("%s\n10:%d PM") + "mila_b\n8:03 AM\nI leave tomorrow.\n"))
                 .endsWith("14 [mila_b] mila_b: I leave tomorrow.");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"```\npassword: hunter2x9\n```\n", "\n    DB_PASSWORD=hunter2x9\n"})
+    void codeInAMessageLosesItsSecrets(String code) {
+        assertThat(ReadClaims.texts("note.txt", chat("%s\n10:%d AM") + code))
+                .hasSize(3)
+                .noneMatch(claim -> claim.contains("hunter"));
+    }
 }
