@@ -50,6 +50,9 @@ class DiaryTest {
                 [04.11.25, 09:17:11] Ivo: It stands behind the barn.
                 [24.11.25, 18:02:55] Mila: The hay is in the loft.
                 """);
+        agent.learn(
+                "boat.md",
+                "# Boat log\n\n## Fri 7 Nov 25\n\nPainted the canoe green.\n\n## Mon 7 Nov 25\n\nSanded the hull of the canoe.\n");
         agent.learn("history.md", "# Lindow\n\nThe flood of May 1987 destroyed the old mill.\n");
     }
 
@@ -64,6 +67,7 @@ class DiaryTest {
         3 November 2025 | brake pads/ferry/scythe/hinges/books
         4 November 2025 | tyres/fig tree
         5 November 2025 | boiler
+        7 November 2025 | Painted
         """)
     void aDayHasItsNotesAndWhatOthersTellOfItButNoPlansTasksOrChats(String day, String expected) throws IOException {
         Answer answer = agent.ask("What did I do on " + day + "?");

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class Fragments {
 
     private static final Pattern FRAGMENT = Pattern.compile(
-            "(?:^|\\n\\n|(?:^|\\n)(?:[-*+]|\\d{1,3}[.)]) )(?<words>\\p{Lu}\\p{L}{1,30}+ [\\p{L}\\p{N}'\u2019-]{1,30}+)\\.(?=\\s|$)");
+            "(?:^|\\n\\n|(?:^|\\n)(?:[-*+]|\\d{1,3}[.)]) )(?<words>(?:A(?= \\p{Ll})|\\p{Lu}\\p{L}{1,30}+) [\\p{L}\\p{N}'\u2019-]{1,30}+)\\.(?=\\s|$)");
 
     /** They only lead in what follows, or give a password. */
     private static final Pattern NO_FACT = Pattern.compile(

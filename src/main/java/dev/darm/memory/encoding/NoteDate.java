@@ -52,6 +52,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
                     + "|(?<first>\\p{L}{3,10})\\.?\\s+(?<second>\\d{1,2})(?:st|nd|rd|th)?,?\\s+)(?<year>\\d{4})(?!\\d)",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
+    private static final Pattern SHORT_YEAR = Pattern.compile(
+            "(?<weekday>\\p{L}{3,9})\\.?,? (?<day>\\d\\d?(?:st|nd|rd|th)? \\p{L}{3,9}\\.?),? ['\u2019]?(?<year>\\d\\d)");
+
     /** Minutes are of the day of their meeting. */
     private static final Pattern MINUTES =
             Pattern.compile("(?i).{0,60}\\b(?:minutes|protokoll)\\b.{0,80} (?:on|for|am)");
@@ -145,7 +148,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** The same for what stands under {@code headings}, of which the innermost with a date says when that part was written. */
     NoteDate under(List<String> headings) {
         for (String heading : headings.reversed()) {
-            Optional<LocalDate> named = said(heading);
+            Optional<LocalDate> named = said(heading).or(() -> withShortYear(heading));
             if (named.isPresent()) return new NoteDate(named, true);
         }
         return this;
@@ -159,6 +162,15 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** The one date in {@code text}, in figures or in words. */
     static Optional<LocalDate> said(String text) {
         return in(text).or(() -> inWords(text));
+    }
+
+    /** The day of the week tells that two figures are a year of this century: "Tues 10 Apr 18". */
+    private static Optional<LocalDate> withShortYear(String heading) {
+        Matcher date = SHORT_YEAR.matcher(heading);
+        if (!date.matches()) return Optional.empty();
+        String weekday = date.group("weekday").toUpperCase(Locale.ROOT);
+        return inWords(date.group("day") + " 20" + date.group("year"))
+                .filter(day -> day.getDayOfWeek().name().startsWith(weekday));
     }
 
     private static Optional<LocalDate> dateline(String line) {

@@ -63,6 +63,7 @@ class StrayMarksTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Nut allergy. The pen lies in the hall.                | The pen lies in the hall./Ivo: Nut allergy.
+        A metronome. The pen lies in the hall.                | The pen lies in the hall./Ivo: A metronome.
         Mia is his sister. Nut allergy. The pen lies there.   | Mia is his sister./The pen lies there.
         Whisk everything.                                     | Ivo: Whisk everything.
         Bad news. The meeting is cancelled.                   | The meeting is cancelled.
