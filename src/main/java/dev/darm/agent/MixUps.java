@@ -58,6 +58,10 @@ final class MixUps {
     private static final Pattern HAD_ONCE = Pattern.compile(
             "(?:[^:]{1,80}: )?[\\p{L} ]{2,40} (?:(?<!has |have )had [^,;]{1,60} (?:last (?:year|month|\\p{L}+er|spring|autumn)|until [^,;]{1,30}|in \\d{4}|before)|used to have [^,;]{1,60})\\.?");
 
+    /** With the domain that it is in. */
+    private static final Pattern HOST = Pattern.compile(
+            "(?<![\\w.@-])[a-z][\\w-]*+\\.([a-z][\\w-]*+\\.(?:com|org|net|lan|local|home|[a-z]{2}))(?![\\w-]|\\.\\w)");
+
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
 
@@ -80,6 +84,7 @@ final class MixUps {
                 || isOfTheSpeakersRelative(text)
                 || hasOnlyOtherVersions(text)
                 || tellsOfAnotherTime(text)
+                || isOfAnotherHost(candidate.heading() + " " + text)
                 || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
@@ -141,6 +146,16 @@ final class MixUps {
                         && !OF_STAYING.matcher(claim).find()
                 || WHO_HAS.matcher(question).lookingAt()
                         && HAD_ONCE.matcher(claim).matches();
+    }
+
+    /** Who manages www.larkfield.org need not manage photos.larkfield.org. */
+    private boolean isOfAnotherHost(String placed) {
+        Matcher wanted = HOST.matcher(question.toLowerCase(Locale.ROOT));
+        if (!wanted.find()) return false;
+        String said = placed.toLowerCase(Locale.ROOT);
+        return !said.contains(wanted.group())
+                && HOST.matcher(said).results().anyMatch(other -> other.group(1).equals(wanted.group(1)))
+                && !wanted.find();
     }
 
     /** A relative, or a customer: "my customer" is not I, though agents' words on customers are no words on relatives. */

@@ -26,6 +26,8 @@ class NearMissesTest {
         Who owes me money?                     | I owe Ivo 40 euros.                                 | true
         What do I owe Ivo?                     | I owe Ivo 9 euros, and he owes me a beer.           | false
         Who owes me money?                     | Ivo owes me 40 euros.                               | false
+        Who manages photos.larkfield.org?      | Otto manages www.larkfield.org.                     | true
+        Who manages photos.larkfield.org?      | Otto manages all hosts of larkfield.org.            | false
         How much am I owed?                    | I am owed 400 euros by the council.                 | false
         Who has the drill?                     | Ivo has had the drill since the party last summer.  | false
         Where does Petra work?                 | Met Petra, a nurse at the hospital of Celle.        | false

@@ -138,6 +138,7 @@ class SuperlativeTest {
     @CsvSource(delimiter = '|', textBlock = """
         Dish,Price,Vegan/Sausage,4,No/Soup,6,Yes/Curry,9,Yes       | What is the cheapest vegan dish?     | Soup
         Name,Tool ID,Weight/Awl,90,50 g/Anvil,12,40 kg             | What is the heaviest tool?           | Anvil
+        Lake,Depth/Orm,263.1±1.7/Vik,85                            | Which lake is the deepest?           | Orm
         Room,Area/310,12/101,45                                    | What is the largest room?            | 101
         Title,Pages/Dune: Messiah,900/Emma,474/Ulysses,730         | Which title has the most pages?      | Dune
         Plan,Price,Features/Basic,5,Some/Gold,20,All               | Which plan is the most expensive?    | Gold

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record CellNumber(double value, String unit) {
 
     private static final Pattern FORM = Pattern.compile(
-            "[~\u2248]?(?<sign>[-\u2212+])?(?<money>\\p{Sc})? ?(?<figures>\\d(?:[.,' \u00A0\u202F]?\\d){0,24})"
+            "[~\u2248]?(?<sign>[-\u2212+])?(?<money>\\p{Sc})? ?(?<figures>\\d(?:[.,' \u00A0\u202F]?\\d){0,24})(?: ?\u00B1 ?[\\d.,]{1,12})?"
                     + " ?(?<unit>[\\p{L}\\p{Sc}%\u00B0][\\p{L}\\p{Sc}/\u00B2\u00B3 ]{0,24})?\\.?");
 
     private static final Pattern SPACING = Pattern.compile("[' \u00A0\u202F]");
