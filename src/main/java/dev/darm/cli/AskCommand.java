@@ -117,7 +117,8 @@ final class AskCommand implements Callable<Integer> {
                 if (answer.has("understood"))
                     out.println("Understood as: " + answer.path("understood").asText());
                 boolean abstained = answer.path("abstained").asBoolean();
-                Optional<String> unknown = source.filter(one -> abstained && isUnknown(one));
+                Optional<String> unknown =
+                        source.filter(one -> abstained && answer.path("nearest").isEmpty() && isUnknown(one));
                 // what memory holds is not known then
                 if (unknown.isPresent())
                     out.println("No answer: No document's name begins with '" + unknown.get()

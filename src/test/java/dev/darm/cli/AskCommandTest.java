@@ -72,6 +72,18 @@ class AskCommandTest {
     }
 
     @Test
+    void aSourceThatNamesNoDocumentIsToldInsteadOfWhatMemoryLacks() {
+        node.says("/darm/ask", 200, """
+            {"id": "a-1", "abstained": true, "reason": "Memory holds nothing on “mast”."}""");
+        node.says("/darm/documents", 200, "{\"documents\": []}");
+
+        assertThat(node.darm("ask", "--source", "harbour/", "How high is the mast?")
+                        .out())
+                .startsWith("No answer: No document's name begins with 'harbour/'")
+                .doesNotContain("holds nothing");
+    }
+
+    @Test
     void anotherValueOfTheSameIsShownWithItsSource() {
         node.says("/darm/ask", 200, """
             {"id": "a-1", "text": "The pool opens at 6.", "abstained": false, "unsupported": [], "nearest": [],
