@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,7 +30,6 @@ public record AgendaQuery(List<LocalDate> days, boolean past) implements Survey 
 
     private static final String TASK = "task";
     private static final String LEFT_TO_DO = "What is left to do?";
-    private static final int LONGEST_QUESTION = 120;
     private static final int WEEK = 7;
     private static final String HAPPENED = "What happened on ";
     private static final AgendaQuery TASKS_LEFT = new AgendaQuery(List.of(), false);
@@ -89,15 +89,25 @@ public record AgendaQuery(List<LocalDate> days, boolean past) implements Survey 
 
     /** The list that {@code question} asks for on the day {@code today}, if it does. */
     public static Optional<AgendaQuery> of(String question, LocalDate today) {
-        if (question.length() > LONGEST_QUESTION) return Optional.empty();
-        String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
+        return Question.wording(question).flatMap(asked -> worded(asked, today));
+    }
+
+    /** The same for its {@linkplain Question#wording wording}. */
+    static Optional<AgendaQuery> worded(String asked, LocalDate today) {
         if (FOR_TASKS.matcher(asked).matches()) return Optional.of(TASKS_LEFT);
+        return behind(FOR_DAYS, asked, words -> when(words, today))
+                .or(() -> behind(Diary.ASKS, asked, words -> Diary.when(words, today))
+                        .map(days -> new AgendaQuery(days, true)));
+    }
+
+    /** The first {@code reading} that there is of the rest of {@code asked} behind whole words which {@code opening} matches. */
+    private static <T> Optional<T> behind(Pattern opening, String asked, Function<String, Optional<T>> reading) {
         for (int at = asked.indexOf(' ') + 1; at > 0; at = asked.indexOf(' ', at) + 1) {
-            if (!FOR_DAYS.matcher(asked.substring(0, at)).matches()) continue;
-            Optional<AgendaQuery> found = when(asked.substring(at), today);
+            if (!opening.matcher(asked.substring(0, at)).matches()) continue;
+            Optional<T> found = reading.apply(asked.substring(at));
             if (found.isPresent()) return found;
         }
-        return Diary.days(asked, today).map(days -> new AgendaQuery(days, true));
+        return Optional.empty();
     }
 
     /** Whether {@code question} asks for a list, on whatever day. */

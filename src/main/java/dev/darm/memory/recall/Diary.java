@@ -18,7 +18,7 @@ final class Diary {
     private static final String WE = "(?:i|we)";
 
     /** The words before the days. */
-    private static final Pattern ASKS = Pattern.compile(
+    static final Pattern ASKS = Pattern.compile(
             "(?:what(?: else)? (?:did " + WE
                     + " (?:do|get done|accomplish|work on|note(?: down)?|write(?: down)?)|have " + WE
                     + " (?:done|worked on)|(?:was i|were we) (?:doing|working on)|(?:has )?happened|was (?:done|going on))"
@@ -39,17 +39,8 @@ final class Diary {
 
     private Diary() {}
 
-    /** The days that {@code asked}, in lower case and without its mark, looks back on; empty where it is another question. */
-    static Optional<List<LocalDate>> days(String asked, LocalDate today) {
-        for (int at = asked.indexOf(' ') + 1; at > 0; at = asked.indexOf(' ', at) + 1) {
-            if (!ASKS.matcher(asked.substring(0, at)).matches()) continue;
-            Optional<List<LocalDate>> days = when(asked.substring(at), today);
-            if (days.isPresent()) return days;
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<List<LocalDate>> when(String words, LocalDate today) {
+    /** The days gone by that {@code words}, in lower case, name; empty where they name none. */
+    static Optional<List<LocalDate>> when(String words, LocalDate today) {
         LocalDate monday = today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
         return switch (words) {
             case "today" -> from(today, today);

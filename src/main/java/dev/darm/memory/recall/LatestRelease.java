@@ -7,7 +7,6 @@ import dev.darm.memory.encoding.Terms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 public record LatestRelease(String program) implements Survey {
 
     private static final String PLAIN = "What is the latest release: ";
-    private static final int LONGEST_QUESTION = 120;
 
     private static final String LATEST = "(?:latest|last|newest|current|most recent)";
 
@@ -49,9 +47,9 @@ public record LatestRelease(String program) implements Survey {
      */
     public record Notes(String version, List<Candidate> claims) {}
 
-    static Optional<LatestRelease> askedBy(String question) {
-        if (question.length() > LONGEST_QUESTION) return Optional.empty();
-        Matcher asks = ASKS.matcher(Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT));
+    /** That of which {@code asked} is the {@linkplain Question#wording wording}. */
+    static Optional<LatestRelease> worded(String asked) {
+        Matcher asks = ASKS.matcher(asked);
         if (!asks.matches()) return Optional.empty();
         List<String> words = new ArrayList<>();
         for (String group : List.of("first", "of", "which"))

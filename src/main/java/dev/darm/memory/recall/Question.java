@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -87,6 +88,9 @@ public record Question(
     private static final Pattern SHORTENED = Pattern.compile(
             "\\b(what|where|who|when|how|why)['\u2019]?(s|re)\\b(?!['\u2019])", Pattern.CASE_INSENSITIVE);
 
+    /** In characters. */
+    private static final int LONGEST_SURVEY = 120;
+
     private static final Pattern CLOSING = Pattern.compile("[\\s.!?;:,]+$");
     private static final Pattern CODE = Pattern.compile("\\p{Lu}{2,5}");
     private static final Pattern EDGE = Pattern.compile("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{N}%]+$");
@@ -127,6 +131,13 @@ public record Question(
         return SHORTENED
                 .matcher(asked)
                 .replaceAll(found -> found.group(1) + (found.group(2).equalsIgnoreCase("s") ? " is" : " are"));
+    }
+
+    /** The wording by which a {@link Survey} is told: {@code text} as it is {@link #spelt} and normalised, in lower case. Empty where it is too long for one. */
+    static Optional<String> wording(String text) {
+        return text.length() > LONGEST_SURVEY
+                ? Optional.empty()
+                : Optional.of(normalise(spelt(text)).toLowerCase(Locale.ROOT));
     }
 
     /** Whether the text greets and asks nothing. */

@@ -32,8 +32,6 @@ public record Superlative(String text, String word, String named, List<String> i
     /** Before the question in a search for its rows. Its words are no terms. */
     private static final String OF_ALL = "Of all: ";
 
-    private static final int LONGEST_QUESTION = 120;
-
     /**
      * The meaning of a superlative.
      *
@@ -91,9 +89,12 @@ public record Superlative(String text, String word, String named, List<String> i
         return Map.copyOf(senses);
     }
 
-    static Optional<Superlative> askedBy(String question) {
-        if (question.length() > LONGEST_QUESTION) return Optional.empty();
-        String asked = Question.normalise(Question.spelt(question)).toLowerCase(Locale.ROOT);
+    private static Optional<Superlative> askedBy(String question) {
+        return Question.wording(question).flatMap(asked -> worded(asked, question));
+    }
+
+    /** @param asked the {@linkplain Question#wording wording} of {@code question} */
+    static Optional<Superlative> worded(String asked, String question) {
         Matcher parts = ASKS.matcher(asked);
         if (!parts.matches() || ANOTHER.matcher(asked).find()) return Optional.empty();
         Sense sense = Objects.requireNonNull(SENSES.get(parts.group("word")));
