@@ -41,11 +41,7 @@ record JdkChange(Kind kind, String within, String member, String standIn) {
         VALUE
     }
 
-    private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
     private static final ClassDesc FUNCTION = ClassDesc.of("java.util.function.Function");
-
-    /** The type by which {@link JdkClasses} too tells a thread of a world. */
-    private static final ClassDesc OF_A_WORLD = ClassDesc.of("java.time.InstantSource");
 
     ClassTransform transform() {
         return (type, element) -> {
@@ -54,7 +50,7 @@ record JdkChange(Kind kind, String within, String member, String standIn) {
                 type.transformMethod(method, (builder, part) -> {
                     if (part instanceof CodeModel body)
                         builder.withCode(code -> {
-                            inWorld(code).ifThen(instead -> answer(instead, method));
+                            JdkClasses.isInWorld(code).ifThen(instead -> answer(instead, method));
                             body.forEach(code::with);
                         });
                     else builder.with(part);
@@ -107,9 +103,9 @@ record JdkChange(Kind kind, String within, String member, String standIn) {
 
     private void accept(CodeBuilder code, CodeElement element) {
         if (element instanceof InvokeInstruction call && concerns(call))
-            inWorld(code).ifThenElse(instead -> call(instead, taken(call)), real -> real.with(call));
+            JdkClasses.isInWorld(code).ifThenElse(instead -> call(instead, taken(call)), real -> real.with(call));
         else if (element instanceof FieldInstruction field && concerns(field))
-            inWorld(code)
+            JdkClasses.isInWorld(code)
                     .ifThen(instead -> call(instead, MethodTypeDesc.of(field.typeSymbol(), field.typeSymbol())))
                     .with(field);
         else code.with(element);
@@ -138,18 +134,10 @@ record JdkChange(Kind kind, String within, String member, String standIn) {
     }
 
     private void handle(CodeBuilder code) {
-        thread(code)
+        JdkClasses.thread(code)
                 .checkcast(FUNCTION)
                 .ldc(standIn)
                 .invokeinterface(FUNCTION, "apply", MethodTypeDesc.of(CD_Object, CD_Object))
                 .checkcast(CD_MethodHandle);
-    }
-
-    private static CodeBuilder inWorld(CodeBuilder code) {
-        return thread(code).instanceOf(OF_A_WORLD);
-    }
-
-    private static CodeBuilder thread(CodeBuilder code) {
-        return code.invokestatic(THREAD, "currentThread", MethodTypeDesc.of(THREAD));
     }
 }

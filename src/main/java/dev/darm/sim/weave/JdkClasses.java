@@ -136,7 +136,7 @@ final class JdkClasses implements ClassFileTransformer {
                     .invokevirtual(call.owner().asSymbol(), "setTime", MethodTypeDesc.of(CD_void, CD_long)));
     }
 
-    private static CodeBuilder isInWorld(CodeBuilder code) {
+    static CodeBuilder isInWorld(CodeBuilder code) {
         return thread(code).instanceOf(SOURCE);
     }
 
@@ -144,7 +144,7 @@ final class JdkClasses implements ClassFileTransformer {
         return thread(code).checkcast(SOURCE);
     }
 
-    private static CodeBuilder thread(CodeBuilder code) {
+    static CodeBuilder thread(CodeBuilder code) {
         return code.invokestatic(THREAD, "currentThread", MethodTypeDesc.of(THREAD));
     }
 }
