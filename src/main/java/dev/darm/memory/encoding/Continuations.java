@@ -49,7 +49,7 @@ final class Continuations {
 
     private static final String OF_TIME = DAY + "|" + CLOCK
             + "|\\d{1,2}(?:st|nd|rd|th)?|the|an?|on|at|in|of|from|to|until|and|or|every|each|other|next|first|second|third|fourth|last"
-            + "|week|month|morning|afternoon|evening|night|noon|sharp|january|february|march|april|may|june|july|august|september|october|november|december";
+            + "|week|month|morning|afternoon|evening|night|noon|sharp|" + Change.MONTHS;
 
     /** Nothing but when. A day alone does not count, for a diary begins its next entry so. */
     private static final Pattern TIME = Pattern.compile(
