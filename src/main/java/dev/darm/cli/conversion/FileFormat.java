@@ -55,6 +55,7 @@ public enum FileFormat {
             Pattern.compile("(?i)(?:Received|Return-Path|Delivered-To|Message-ID|MIME-Version):");
     private static final Pattern OF_MAIL = Pattern.compile(OF_PROGRAM + "|(?:From|To|Date|Subject):");
 
+    private static final Pattern PAGE = Pattern.compile("(?i)\\s*+<(?:!DOCTYPE html|html)[\\s>]");
     private static final Pattern CARD = Pattern.compile("(?i)(?:\u00EF\u00BB\u00BF)?\\s*+BEGIN:VCARD\\r*+\\n");
     private static final Pattern MANUAL = Pattern.compile("(?m)^\\.(?:TH|Dt) ");
 
@@ -95,6 +96,8 @@ public enum FileFormat {
         String text = new String(start, StandardCharsets.ISO_8859_1);
         if (text.startsWith("%PDF-")) return Optional.of(PDF);
         if (text.startsWith("{\\rtf")) return Optional.of(RICH_TEXT);
+        if (name.matches("(?:.*/)?[^./]+|.*\\.(?:txt|log)")
+                && PAGE.matcher(text).lookingAt()) return Optional.of(HTML);
         // geneticists have another format with the ending of vCard
         if (!name.endsWith(".md") && CARD.matcher(text).lookingAt()) return Optional.of(CONTACTS);
         if (name.endsWith(".txt") && KindleClippings.looksLikeThem(text)) return Optional.of(CLIPPINGS);

@@ -38,7 +38,7 @@ final class ChatPassages {
 
     /** The time before a line of a log, with or without the day. */
     private static final String STAMP =
-            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M(?=[\\])]| [<\u2190\u2192\u21D0\u21D2]))?[\\])]?\\s+";
+            "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} |\\d{2} \\p{Lu}\\p{Ll}{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M(?=[\\])]| [<\u2190\u2192\u21D0\u21D2]))?[\\])]?\\s+";
 
     private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~]?([^<>\\s]{1,40})>\\s(.*)");
 
@@ -68,6 +68,9 @@ final class ChatPassages {
     /** The same beside a recording of Zoom, with the time since its beginning. */
     private static final Pattern OF_A_RECORDING = Pattern.compile(STAMP + "(?<=\\t)([^\\t]{1,120}):\\t(.*)");
 
+    /** The same as older versions of Zoom saved it. */
+    private static final Pattern SAVED = Pattern.compile(STAMP + "(?<=\\t )(?!From )([^\\t:]{1,60}) : (.*)");
+
     /** The same in the chat of a meeting in Zoom, whose words may begin in the next line. */
     private static final Pattern IN_A_MEETING =
             Pattern.compile(STAMP + "From\\s+([^:]{1,120}?)(?:\\s+[Tt]o\\s[^:]{1,120})?\\s?:((?:\\s.*)?)");
@@ -85,7 +88,8 @@ final class ChatPassages {
     private static final Pattern LOGGING =
             Pattern.compile("\\*{4} (?:BEGIN|ENDING) LOGGING AT \\w{3} (\\w{3}) +(\\d{1,2}) [\\d:]{8} (\\d{4})\\s*");
 
-    private static final Pattern MONTH_AND_DAY = Pattern.compile("(\\p{Lu}\\p{Ll}{2}) (\\d{2}) ");
+    private static final Pattern MONTH_AND_DAY = Pattern.compile("(?<month>\\p{Lu}\\p{Ll}{2}) (?<day>\\d{2}) ");
+    private static final Pattern DAY_AND_MONTH = Pattern.compile("\\[?(?<day>\\d{2}) (?<month>\\p{Lu}\\p{Ll}{2}) ");
 
     private static final List<String> MONTHS =
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
@@ -113,6 +117,9 @@ final class ChatPassages {
     private static final Set<String> BESIDE_A_CALL = StopWords.words("else and or you what how about any please");
 
     private static final Pattern MESSAGE_TIME = Pattern.compile("\u203A \\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}$");
+    /** So many lines in code are no example of what the sentence before them tells. */
+    static final int LONG_LOG = 20;
+
     private static final int FEWEST = 3;
     private static final int LOOKED_AT = 60;
     private static final int LONGEST_HEAD = 4000;
@@ -152,8 +159,9 @@ final class ChatPassages {
         this.order = order;
     }
 
-    /** Whether {@code lines} begin as a chat does: a third of them start a message, or say who came and went. */
-    static boolean is(List<String> lines) {
+    /** Whether lines begin as a chat does: a third of them start a message, or say who came and went. */
+    static boolean is(List<String> written) {
+        List<String> lines = LogLines.plain(written);
         int found = 0;
         int seen = 0;
         for (String line : lines) {
@@ -184,7 +192,7 @@ final class ChatPassages {
                         .map(line -> MarkdownInline.plain(line + "\n").strip())
                         .toList()
                 : lines;
-        return Optional.of(plain).filter(ChatPassages::isPasted);
+        return Optional.of(LogLines.plain(plain)).filter(ChatPassages::isPasted);
     }
 
     /** It begins with a line of IRC, has several messages, and nothing is struck out. */
@@ -197,7 +205,7 @@ final class ChatPassages {
     }
 
     static List<Passage> of(String uri, List<String> lines) {
-        return within(uri, lines, 1, NoteDate.named(uri));
+        return within(uri, LogLines.plain(lines), 1, NoteDate.named(uri));
     }
 
     /**
@@ -248,6 +256,7 @@ final class ChatPassages {
                         || logged.usePattern(OF_A_RECORDING).matches()
                         || logged.usePattern(BETWEEN_TABS).matches()
                         || logged.usePattern(OF_A_BOT).matches()
+                        || logged.usePattern(SAVED).matches()
                         || logged.usePattern(IN_A_MEETING).matches()
                         || logged.usePattern(IN_PIDGIN).matches()
                 ? Optional.of(logged)
@@ -332,10 +341,11 @@ final class ChatPassages {
     /** A month before that of the day so far is in the next year. */
     private void datedWithoutAYear(String source) {
         Matcher named = MONTH_AND_DAY.matcher(source);
-        if (day.isEmpty() || !named.lookingAt()) return;
-        int month = MONTHS.indexOf(named.group(1)) + 1;
+        if (day.isEmpty()
+                || !named.lookingAt() && !named.usePattern(DAY_AND_MONTH).lookingAt()) return;
+        int month = MONTHS.indexOf(named.group("month")) + 1;
         int year = day.get().getYear() + (month < day.get().getMonthValue() ? 1 : 0);
-        dated(String.valueOf(year), String.valueOf(month), named.group(2));
+        dated(String.valueOf(year), String.valueOf(month), named.group("day"));
     }
 
     /** Takes the day from here on; it stays when there is none. */
@@ -387,10 +397,11 @@ final class ChatPassages {
         String answered = addressed.matches() ? questions.getOrDefault(addressed.group(1), "") : "";
         if (!answered.isEmpty()) heading.add(answered);
         else if (!asked.isEmpty() && !asker.equals(author)) heading.add(asked);
-        // without a day it is read as prose: its later sentences would lose the author, and a clock would stand before
+        // without a day and a clock it is read as prose: its later sentences would lose the author, and a clock would
+        // stand before
         // the first
-        if (time.isBlank() || time.startsWith(" ")) whole = author + ": " + asOneSentence(Texts.folded(said));
-        else heading.add(time);
+        if (time.indexOf(' ') <= 0) whole = author + ": " + asOneSentence(Texts.folded(said));
+        if (day.isPresent()) heading.add(time);
         for (Pieces.Piece piece : Pieces.of(new NoteDate(day, true).resolve(whole), line))
             passages.add(new Passage(uri, piece.line(), Headings.join(heading), piece.text(), Optional.empty()));
         asked = question(said, lastAsked.getOrDefault(author, ""));

@@ -172,9 +172,8 @@ final class MarkdownPassages {
 
     private int code(int at) {
         int end = fenceEnd(at);
-        // behind other text it may be an example
-        if (leadIn.isEmpty() && end - at > SHORT_CODE_LINES && !isBehindASentence(at) && chat(at + 1, end - 1))
-            return end;
+        boolean mayBeAnExample = end - at <= ChatPassages.LONG_LOG && (leadIn.isPresent() || isBehindASentence(at));
+        if (end - at > SHORT_CODE_LINES && !mayBeAnExample && chat(at + 1, end - 1)) return end;
         boolean brief = end - at <= SHORT_CODE_LINES;
         if (leadIn.isPresent() && brief) withLeadIn(String.join("\n", lines.subList(at, end)), at);
         else if (isAnAddress(at, end)) add("- `" + lines.get(at + 1).strip() + "`", at + 1);
@@ -223,6 +222,7 @@ final class MarkdownPassages {
     /** Reads the lines as a chat that was pasted, if they are one. */
     private boolean chat(int from, int to) {
         Optional<List<String>> messages = ChatPassages.pasted(lines.subList(from, to));
+        if (messages.isPresent()) releaseLeadIn();
         messages.ifPresent(all -> passages.addAll(
                 ChatPassages.within(uri, all, from + 1, date.under(path(from)).day())));
         return messages.isPresent();

@@ -229,6 +229,7 @@ final class PlainPassages {
         Optional<RuledTable> ruled = RuledTable.at(lines, from);
         if (ruled.isPresent()) return table(from, ruled.get());
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
+        if (passages.addAll(chat(from, to))) return to;
         int indent = indent(lines.get(from));
         List<DrawnTable.Row> columns = manual ? SpacedTable.rows(lines, from) : List.of();
         if (!columns.isEmpty()) return table(from, columns, columns.getLast().at() + 1);
@@ -362,6 +363,12 @@ final class PlainPassages {
             return list;
         }
         int code = isForm(next, inset) ? next + 1 : codeEnd(next, inset, literal);
+        List<Passage> messages = chat(next, code);
+        if (!messages.isEmpty()) {
+            if (lead.length() > 1) add(LeadIns.alone(lead), from);
+            passages.addAll(messages);
+            return code;
+        }
         List<String> written = outdented(next, code);
         if (lead.length() > 1 && code > next && written.size() <= ClaimExtractor.CODE_LINES) {
             add(lead + "\n```\n" + String.join("\n", written) + "\n```", from);
@@ -376,6 +383,16 @@ final class PlainPassages {
         if (code > next) add(" ".repeat(CODE_INDENT), next, code);
         if (literal) HelpText.entries(lines, next - 1, code).forEach(this::option);
         return code;
+    }
+
+    /** The messages of the lines where they are a long chat that was pasted, else none. It may stand as code, and so may what it quotes. */
+    private List<Passage> chat(int from, int to) {
+        if (manual || to - from < ChatPassages.LONG_LOG) return List.of();
+        return ChatPassages.pasted(outdented(from, to))
+                .map(all -> all.stream().map(SecretsInCode.lineByLine()).toList())
+                .map(all -> ChatPassages.within(
+                        uri, all, from + 1, date.under(path(from)).day()))
+                .orElse(List.of());
     }
 
     private void option(HelpText.Entry option) {
@@ -466,6 +483,15 @@ final class PlainPassages {
         String text = HYPHENATED
                 .matcher(restructured ? RestructuredText.withoutEmphasis(lines) : lines)
                 .replaceAll("$1$3\n$2");
+        List<String> path = path(from);
+        NoteDate written = date.under(path);
+        written.unlessIn(path).ifPresent(path::add);
+        for (Pieces.Piece piece : Pieces.of(written.resolve(text), from + 1))
+            passages.add(new Passage(uri, piece.line(), Headings.join(path), piece.text(), Optional.empty()));
+    }
+
+    /** The headings above the line with the index {@code from}. */
+    private List<String> path(int from) {
         List<String> path = new ArrayList<>();
         for (String heading : headings) if (!heading.isBlank()) path.add(heading);
         captions.at(from).filter(running -> !path.contains(running)).ifPresent(path::add);
@@ -474,10 +500,7 @@ final class PlainPassages {
         for (Definition one : terms) path.add(one.term());
         if (!caption.isEmpty() && !path.contains(caption)) path.add(caption);
         if (restructured) path.replaceAll(RestructuredText::withoutEmphasis);
-        NoteDate written = date.under(path);
-        written.unlessIn(path).ifPresent(path::add);
-        for (Pieces.Piece piece : Pieces.of(written.resolve(text), from + 1))
-            passages.add(new Passage(uri, piece.line(), Headings.join(path), piece.text(), Optional.empty()));
+        return path;
     }
 
     /** The index behind the heading that starts at {@code at}; {@code at} when none does. */

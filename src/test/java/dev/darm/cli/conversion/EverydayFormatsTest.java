@@ -22,6 +22,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Calendars, address books, subtitles, rich text, and the exports of programs for notes. */
 class EverydayFormatsTest {
 
+    @Test
+    void aWebPageIsKnownUnderTheNameOfALog() {
+        byte[] page = "<!DOCTYPE html>\n<p>The kiln is cold.</p>".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(FileFormat.of("logs/2026-03-04.log", page)).contains(FileFormat.HTML);
+        assertThat(FileFormat.of("wiki.old/Kiln", page)).contains(FileFormat.HTML);
+        assertThat(FileFormat.of("kiln.md", page)).isEmpty();
+    }
+
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
     @TempDir
