@@ -15,6 +15,7 @@ final class Capitals {
     private static final Pattern NO_PLACE_OF_A_NAME =
             Pattern.compile("(?<=\\b(?i:what|which) )\\p{Lu}\\p{Ll}++(?= (?i:is|are|was|were|do|does|did) )"
                     + "|(?<=\\b(?i:the) )\\p{Lu}\\p{Ll}++(?= (?i:of|for) )"
+                    + "|(?<=\\b(?i:the) )Latin(?= name)"
                     + "|(?<=[.!?:] )\\p{Lu}\\p{Ll}++(?= (?:me|us) )");
 
     private Capitals() {}
@@ -23,7 +24,7 @@ final class Capitals {
     static String onlyOfNames(String text) {
         return NO_PLACE_OF_A_NAME.matcher(text).replaceAll(word -> {
             String lower = word.group().toLowerCase(Locale.ROOT);
-            return CommonWords.has(lower) ? lower : word.group();
+            return CommonWords.has(lower) || lower.equals("latin") ? lower : word.group();
         });
     }
 

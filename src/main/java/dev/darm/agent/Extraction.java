@@ -398,19 +398,15 @@ public final class Extraction {
                     && !missing.contains(word)
                     && !glossed.test(word)
                     && !hasKin(question, term, word, there)
-                    && !isWrittenIn(word, question, candidates)) missing.add(word);
+                    && !isWrittenIn(word, candidates)) missing.add(word);
         });
         return missing;
     }
 
-    /** A note may be in another language or have been taken for one, whose stem of a name is another. */
-    private static boolean isWrittenIn(String word, Question question, List<Candidate> candidates) {
-        List<Candidate> foreign = candidates.stream()
-                .filter(one -> question.language() != Language.ENGLISH || one.language(question) != Language.ENGLISH)
-                .toList();
-        if (foreign.isEmpty()) return false;
+    /** A claim may be in another language or have been taken for one, as a row with the state "IL" is; there the stem of a name is another. */
+    static boolean isWrittenIn(String word, List<Candidate> candidates) {
         Pattern written = Kinds.anyOf(Pattern.quote(word));
-        return foreign.stream()
+        return candidates.stream()
                 .anyMatch(one -> written.matcher(one.claim().text()).find());
     }
 

@@ -1,15 +1,21 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.CommonWords;
+import dev.darm.memory.encoding.Subject;
+import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Respelling;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Names that were mistyped. A name that is one letter away from another may well be somebody else's, as Mario and Maria, or Daniel and Daniela; so only what
- * fingers do counts as a slip, and the answer says how the name was read.
+ * fingers do counts as a slip, or any letter in a question that was typed in haste, and the answer says how the name was read.
  */
 final class Slips {
 
@@ -18,6 +24,11 @@ final class Slips {
 
     /** Letters in which names of one family differ: Christina and Christiana. */
     private static final int ENDING = 3;
+
+    /** So many words of a question are looked at for another slip. */
+    private static final int MOST_WORDS = 30;
+
+    private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
     private static final String READ_AS = "” was read as “";
 
@@ -40,16 +51,18 @@ final class Slips {
                 || typed.length() < meant.length() && meant.length() >= LONG_NAME && at + ENDING < meant.length();
     }
 
-    /** The words of {@code text} in whose place others were looked for; those that are {@code slips}, or those that are not. */
+    /** The words of {@code text} that others were taken for; those that are {@code slips}, or those that are not. */
     static List<String> in(String text, Found.Context found, boolean slips) {
         if (found.meant().isEmpty()) return List.of();
         Map<String, String> asked = Question.of(text).words();
         return found.meant().entrySet().stream()
                 .filter(term -> asked.containsKey(term.getKey())
+                        && !Extraction.isWrittenIn(asked.get(term.getKey()), found.candidates())
                         && slips
                                 == (is(term.getKey(), term.getValue())
                                         || isAsTyped(asked.get(term.getKey()), found)
-                                        || Capitals.isMistypedNoun(asked.get(term.getKey()), text, found)))
+                                        || Capitals.isMistypedNoun(asked.get(term.getKey()), text, found)
+                                        || isMadeLikely(asked.get(term.getKey()), text, found)))
                 .map(term -> asked.get(term.getKey()))
                 .toList();
     }
@@ -59,6 +72,39 @@ final class Slips {
         String typed = word.toLowerCase(Locale.ROOT);
         String meant = found.spelt(typed);
         return !meant.equals(typed) && is(typed, meant);
+    }
+
+    /**
+     * Whether more than its letters speak for a slip: fingers have slipped in another word of {@code text} too, or in that of a folder that was found. Not where only
+     * its last letter differs.
+     */
+    private static boolean isMadeLikely(String word, String text, Found.Context found) {
+        String typed = word.toLowerCase(Locale.ROOT);
+        String meant = found.spelt(typed);
+        boolean ofFingers = Respelling.isASlip(typed, meant);
+        boolean onlyTheEnd = !ofFingers && meant.startsWith(typed.substring(0, typed.length() - 1));
+        if (onlyTheEnd || CommonWords.has(typed) || mayBeAWomans(typed) || mayBeAWomans(meant)) return false;
+        return ofFingers && found.candidates().stream().anyMatch(one -> isInAFolderCalled(meant, one))
+                || WORD.matcher(text)
+                        .results()
+                        .limit(MOST_WORDS)
+                        .map(MatchResult::group)
+                        .anyMatch(other -> !other.equals(word) && isASlip(other, found));
+    }
+
+    private static boolean isInAFolderCalled(String name, Candidate claim) {
+        return Subject.folder(claim.sources().getFirst().uri()).stream().anyMatch(name::equalsIgnoreCase);
+    }
+
+    /** Such first names are most often one letter from another: Marta and Martha, Christina and Christian. */
+    private static boolean mayBeAWomans(String name) {
+        return name.endsWith("a");
+    }
+
+    /** "Colour" for "color" is none. */
+    private static boolean isASlip(String word, Found.Context found) {
+        if (Extraction.isName(word)) return isAsTyped(word, found);
+        return !CommonWords.has(word) && Respelling.isASlip(word, found.spelt(word));
     }
 
     /** Says how the mistyped names of {@code text} were read; empty where it has none. */

@@ -134,6 +134,14 @@ public final class Gloss {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Whether {@code word} is a common one of English, or one that the glossary of {@code language} lists. */
+    public static boolean knows(String word, Language language) {
+        String spelt = Glossary.spelt(word);
+        return CommonWords.has(spelt)
+                || language != Language.ENGLISH
+                        && Glossary.of(language).listed(spelt).isPresent();
+    }
+
     /** The gloss of one {@code word} as it is within a sentence. */
     public static String ofWord(String word, Language language) {
         return language == Language.ENGLISH

@@ -45,11 +45,15 @@ public final class Subject {
     /** The same as {@link #headings} behind the name of the document's folder, as far as that tells more: "handbook / Sick leave". */
     public static List<String> place(String uri, String heading) {
         List<String> place = headings(uri, heading);
-        String[] path = path(uri);
-        if (path.length < 2) return place;
-        List<String> words = lacking(String.join(" ", place), words(path[path.length - 2]));
+        List<String> words = lacking(String.join(" ", place), folder(uri));
         if (!words.isEmpty()) place.addFirst(String.join(" ", words));
         return place;
+    }
+
+    /** The words of the name of a document's folder, without those that many folders have; none where it lies in none. */
+    public static List<String> folder(String uri) {
+        String[] path = path(uri);
+        return path.length < 2 ? List.of() : words(path[path.length - 2]);
     }
 
     /** The terms of a document's name. Of a whole path the last folder and the file count: the folders above them are those of a machine. */

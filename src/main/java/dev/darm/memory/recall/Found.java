@@ -2,6 +2,7 @@ package dev.darm.memory.recall;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.LongTermEntry;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public sealed interface Found {
      * @param candidates best first; empty when no memory has anything to do with the question
      * @param weights of the question's informative terms, 0 and above: how much each tells; empty when the lexical index
      *     did not answer
-     * @param meant the terms that were taken for slips of the pen, each with the one that was looked for instead
+     * @param meant the terms that were taken for slips of the pen, each with the one that they stand for
      * @param unwanted what was found too and somebody called a wrong answer to this question
      * @param known terms of the question that memory has, also where no candidate has them
      * @param unread whether a reranker could read the candidates and has not: it was not asked yet, or did not answer
@@ -85,18 +86,22 @@ public sealed interface Found {
         }
 
         /** The candidates that {@code words} gave or helped to find; where the index did not answer there are none of these. */
-        static Context of(List<Candidate> candidates, Optional<LexicalIndex.Ranking> words, boolean narrow) {
-            return words.map(found -> new Context(
-                            candidates,
-                            found.weights(),
-                            found.meant(),
-                            List.of(),
-                            found.having().keySet().stream()
-                                    .filter(term -> found.having().getOrDefault(term, 0) > 0)
-                                    .collect(Collectors.toSet()),
-                            false,
-                            narrow))
-                    .orElseGet(() -> new Context(candidates, Map.of(), Map.of()));
+        static Context of(List<Candidate> candidates, Optional<LexicalIndex.Ranking> words, Lookup lookup) {
+            if (words.isEmpty()) return new Context(candidates, Map.of(), Map.of());
+            LexicalIndex.Ranking found = words.get();
+            Set<String> known = found.having().keySet().stream()
+                    .filter(term -> found.having().getOrDefault(term, 0) > 0)
+                    .collect(Collectors.toSet());
+            Map<String, Double> weights = new LinkedHashMap<>(found.weights());
+            Map<String, String> meant = new LinkedHashMap<>(found.meant());
+            new Respelling(candidates)
+                    .meant(lookup.question(), known, found.meant())
+                    .forEach((typed, term) -> {
+                        Optional.ofNullable(weights.remove(meant.getOrDefault(typed, typed)))
+                                .ifPresent(weight -> weights.putIfAbsent(term, weight));
+                        meant.put(typed, term);
+                    });
+            return new Context(candidates, weights, meant, List.of(), known, false, lookup.isNarrow());
         }
 
         /** Whether there is a reranker for these candidates. */
@@ -118,7 +123,7 @@ public sealed interface Found {
 
         /** {@code text} with a word of memory in the place of each slip of the pen: a small model does not know what "imagse" means. */
         public String spelt(String text) {
-            return Misspellings.spelt(text, meant, candidates);
+            return new Respelling(candidates).spelt(text, meant);
         }
 
         /** {@code text} as a question in the words that were looked for. */

@@ -337,7 +337,7 @@ public final class RecallCore {
         if (lookup.isNarrow())
             candidates = NarrowSearch.bearingOnTheBest(lookup.question(), candidates, searched, holdings);
         if (lookup.breadth() != Breadth.WIDENED) counts.found(candidates);
-        Found.Context found = Found.Context.of(candidates, searched.found(), lookup.isNarrow());
+        Found.Context found = Found.Context.of(candidates, searched.found(), lookup);
         if (lookup.reading() == Lookup.Reading.AT_ONCE && meant && !candidates.isEmpty())
             effects.publish(readings.begin(searched.ticket(), lookup.question(), found, Readings.Amount.TO_SHOW, now));
         else effects.reply(searched.ticket(), new RecallMessage.Reply(found));

@@ -71,7 +71,7 @@ class UnwantedAnswersTest {
 
     @Test
     void nothingThatWasFoundWithoutTheEncoderIsUnreadToo() {
-        Found nothing = Found.Context.of(List.of(), Optional.empty(), false);
+        Found nothing = new Found.Context(List.of(), Map.of(), Map.of());
 
         assertThat(((Found.Context) unwanted.of(QUESTION, nothing, true, true)).unread())
                 .isFalse();
