@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.encoding.Asking;
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
@@ -53,7 +54,8 @@ final class Fit {
     private static final double LEAST_DONE = 0.5;
     private static final Pattern TITLE = Pattern.compile("[*_]{1,3}[^*_]{1,60}[*_]{1,3}[.:]?");
     private static final Pattern CONSEQUENCE = Pattern.compile(
-            "^\\s*what (?:happens|if)\\b|\\bif\\b.{1,80}(?:n['’]t|\\b(?:can)?not|\\bno)\\b|\\bneeds?\\b.{1,80}\\bwithout\\b");
+            "^\\s*what (?:happens|if)\\b|(?:\\bif|^\\s*what\\b.{1,80}\\b(?:when|so that))\\b.{1,80}(?:n['’]t|\\b(?:can)?not|\\bno)\\b"
+                    + "|\\bneeds?\\b.{1,80}\\bwithout\\b|\\bwithout paying\\b|\\bno (?:more|less|fewer) than\\b|^\\W*(?:comment|c[oó]mo) ");
 
     private static final Pattern CAUSE_OR_CURE = Kinds.anyOf(
             "warum|wieso|weshalb|pourquoi|por qu[eé]|(?:was|que|qu[eé]) .{1,30} (?:wenn|falls|si)(?: .{1,80})? (?:nicht|kein\\p{L}*|nie|pas|jamais|no|nunca)");
@@ -61,6 +63,7 @@ final class Fit {
     /** Words by which a claim says no without "not". */
     private static final Pattern DENYING = Pattern.compile(
             "(?i)\\b(?:unable|incapable|avoid|absent|banned|forbidden|prohibited|disallowed|unsupported|unavailable|omitted|excluded|except|exception|exempt|exemption"
+                    + "|refrain|discouraged|deprecated|d[eé]conseill[eé]e?s?|proscrire|absence|abgeraten|desaconsejad[oa]s?"
                     + "|nichts|niemals|niemand|aucune?|rien|nada|nadie|ning[uú]n[oa]?|befreit|verboten|untersagt|ausgenommen|interdite?s?|prohibid[oa]s?|exent[oa]s?)\\b");
 
     /** A name that is more than its words: {@code GREP_COLORS}, an option, or the sign or key that an entry explains. */
@@ -90,7 +93,7 @@ final class Fit {
     private static final Pattern DOING = Pattern.compile(
             " (?!(?:is|was|has|does|needs|likes|loves|hates|wants|says|thinks|lives)\\b)\\p{L}{2,}[^s\\W]s ");
     private static final Pattern YES_OR_NO = Pattern.compile(
-            "^\\s*\u00BF?(?:ist|sind|hat|haben|kann|gibt|est-ce|is|are|was(?! (?:ist|sind|war|hat|macht))|were|do|does|did|can|could|may|must|shall|should|will|would|has|have|had|wo(?=n['’]t))(?:n?['’]t)?\\b.*",
+            "^\\s*\u00BF?(?:ist|sind|hat|haben|kann|gibt|est-ce|(?<=\u00BF)(?:es|son|hay|puedo)|is|are|was(?! (?:ist|sind|war|hat|macht))|were|do|does|did|can|could|may|must|shall|should|will|would|has|have|had|wo(?=n['’]t))(?:n?['’]t)?\\b.*",
             Pattern.DOTALL);
 
     /** "Isn't it open?", "Is it open or not?", "invoice no. 4711". */
@@ -101,6 +104,8 @@ final class Fit {
     private static final Set<String> OF_KINDS = Set.copyOf(Terms.english("time day date cost price"));
 
     private static final Pattern WHICH_RELEASE = Pattern.compile("\\b(?:which|what)(?: \\S+)? (?:version|release)\\b");
+
+    private static final Pattern POINTING = Pattern.compile("\\bthis (\\p{L}++)");
 
     private static final Pattern MONEY =
             Pattern.compile("(?i)\\p{Sc}|\\d ?(?:euros?|eur|dollars?|usd|francs?|chf|gbp|cents?)\\b");
@@ -197,6 +202,7 @@ final class Fit {
                 || kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE
                 || isDatedByItsLog(candidate)
                 || isOfItsRelease(candidate)
+                || isNamedByItsHeading(candidate)
                 || kinds.isToldInSmallWords(text);
     }
 
@@ -252,6 +258,16 @@ final class Fit {
     /** "Added themes" tells by its heading which version did. */
     boolean isOfItsRelease(Candidate candidate) {
         return asksWhichRelease && ReleaseNotes.version(candidate.heading()).isPresent();
+    }
+
+    /** "This mode takes no input" tells which mode does so, below the heading "Throw mode". */
+    private boolean isNamedByItsHeading(Candidate candidate) {
+        Matcher pointing = POINTING.matcher(lower(candidate.claim().text()));
+        String heading = lower(Headings.innermost(candidate.heading()));
+        return lower(question.text()).startsWith("which ")
+                && pointing.find()
+                && heading.endsWith(" " + pointing.group(1))
+                && saysMore(heading);
     }
 
     /** "Can I go without a key?" and "Why does it not start?" may have a plain answer; "Which doors are not locked?" has none. */

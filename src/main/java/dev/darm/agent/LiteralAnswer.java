@@ -7,7 +7,9 @@ import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The test whether words settle a question, so that no reranker has to read, which takes ten times as long and more. That the words are sure is not enough, for they
@@ -29,6 +31,13 @@ final class LiteralAnswer {
     private static final List<String> DECLARING =
             Terms.of("default type boolean bool string integer int number list true false yes optional required");
 
+    private static final Pattern ASKS_FOR_A_NAME = Pattern.compile("(?i)\\bthe names? of\\b");
+    private static final Pattern NAMING = Pattern.compile("(?i)\\b(?:name[sd]?|called)\\b");
+    private static final Pattern COUNTED = Pattern.compile("(?i)\\bhow many ([a-z]++)");
+
+    /** The words from a count to what it counts. Chosen. */
+    private static final int BESIDE = 3;
+
     private LiteralAnswer() {}
 
     /** Whether {@code outcome} is such an answer, among what was {@code found} for {@code text} and is not read yet. */
@@ -44,6 +53,7 @@ final class LiteralAnswer {
         if (question.terms().size() < 2 || !found.meant().isEmpty()) return false;
         if (ASKS_WHAT_IT_DOES.matcher(text).find() && onlyDeclares(answer.candidate(), question)) return false;
         return answer.candidate().terms().containsAll(question.terms())
+                && hasWhatIsNoTerm(text, answer.candidate())
                 && SNAKE_CASE.matcher(text).results().allMatch(name -> answer.candidate()
                         .terms()
                         .contains(name.group().toLowerCase(Locale.ROOT)))
@@ -53,6 +63,20 @@ final class LiteralAnswer {
                     // no form tells a reason, a way, or a yes from a no
                     case ANY -> ASKS_FOR_A_THING.matcher(text).find() && isAlone(answer.candidate(), question, found);
                 };
+    }
+
+    /** Any figure passes for a count, so it must stand by what is counted; and any capital for a name, so the claim must speak of one. */
+    private static boolean hasWhatIsNoTerm(String text, Candidate candidate) {
+        String claim = candidate.claim().text();
+        if (ASKS_FOR_A_NAME.matcher(text).find()) return NAMING.matcher(claim).find();
+        Matcher counted = COUNTED.matcher(text);
+        if (!counted.find()) return true;
+        List<String> terms = Terms.of(claim);
+        String thing = Terms.of(counted.group(1)).getFirst();
+        return IntStream.range(0, terms.size())
+                .filter(at -> terms.get(at).equals(thing))
+                .anyMatch(at -> terms.subList(Math.max(0, at - BESIDE), Math.min(terms.size(), at + BESIDE)).stream()
+                        .anyMatch(WrittenNumbers::isOne));
     }
 
     /** As "`MinimalSteps` - boolean (default: true)" does: the sentence behind it tells what that does, and lacks its name. */

@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Question;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +47,11 @@ final class WrittenNumbers {
         return number < words.size()
                 && (number != 1 || !letters.isEmpty() || !Question.hasDigit(said))
                 && Kinds.anyOf(words.get(number)).matcher(said).find();
+    }
+
+    /** Whether {@code term} has a digit, or is a small number in letters. */
+    static boolean isOne(String term) {
+        return Question.hasDigit(term) || Terms.ofEach(COUNTS).contains(term);
     }
 
     /** "1200" and "1.200", "9h30" and "09:30". */

@@ -56,6 +56,22 @@ class LiteralAnswerTest {
     }
 
     @Test
+    void aFigureOrACapitalSomewhereInTheSentenceSettlesNothing() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
+            agent.learn("notes.txt", NOTES + """
+
+                    Quillfeather has two policies on travel that are open to all of its members.
+
+                    Halnetvos took the kids to Mill Pool.
+                    """);
+
+            agent.ask("How many members does Quillfeather have?");
+            agent.ask("What are the names of the kids of Halnetvos?");
+            assertThat(agent.readings).isEqualTo(2);
+        }
+    }
+
+    @Test
     void theBestTwoSettleAQuestionOnlyWhereOneSurelyAnswersAndNothingSaysOtherwise() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
             agent.learn("notes.txt", NOTES);
