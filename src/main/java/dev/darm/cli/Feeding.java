@@ -68,6 +68,10 @@ final class Feeding {
     private Consumer<Text> taken = text -> {};
 
     private int unchanged;
+
+    /** Whether the last batch went to a second node. The first may have stored it all the same, and then what is new counts as unchanged there. */
+    private boolean resent;
+
     private int namedButSkipped;
     private final List<String> accepted = new ArrayList<>();
     private final List<Path> putOff = new ArrayList<>();
@@ -196,7 +200,9 @@ final class Feeding {
         if (!batched.isEmpty()) {
             record.ifPresent(this::noteAsSent);
             List<Sent> again = new ArrayList<>();
+            String asked = api.preferred();
             JsonNode results = post(batched, true);
+            resent = !api.preferred().equals(asked);
             for (int i = 0; i < batched.size(); i++) {
                 // a node of an older build
                 if (results.path(i).path("reason").asText().startsWith("unknown field 'last'"))
@@ -252,7 +258,9 @@ final class Feeding {
     private void settle(Sent document, JsonNode result) {
         String reason = result.path("reason").asText("");
         FedInput input = document.input();
-        switch (result.path("status").asText("").toUpperCase(Locale.ROOT)) {
+        String status = result.path("status").asText("").toUpperCase(Locale.ROOT);
+        if (status.equals("UNCHANGED") && resent && firstSent.contains(document.uri())) status = "ACCEPTED";
+        switch (status) {
             case "ACCEPTED" -> {
                 keep(document, result);
                 (document.withdrawal() ? withdrawn : accepted).add(document.uri());

@@ -97,6 +97,25 @@ class IngestCommandTest {
     }
 
     @Test
+    void whatANodeHasStoredWithoutSayingSoIsStillNew() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.md"), "a");
+        System.setProperty("darm.state", folder.resolve("state").toString());
+        try (CannedNode late = new CannedNode()) {
+            for (CannedNode one : List.of(late, node))
+                one.says("/darm/chain/genesis", 200, "{}").says("/darm/status", 200, "{}");
+            late.says("/darm/ingest", 504, "{}");
+            node.says("/darm/ingest", 200, "{\"results\": [{\"status\": \"UNCHANGED\"}]}");
+
+            assertThat(node.darm("ingest", file.toString(), "--node", late.address())
+                            .out())
+                    .contains("1 new or changed, 0 unchanged");
+            assertThat(node.darm("ingest", file.toString()).out()).contains("0 new or changed, 1 unchanged");
+        } finally {
+            System.clearProperty("darm.state");
+        }
+    }
+
+    @Test
     void whatIsGoneFromAFolderIsWithdrawn() throws IOException {
         node.says("/darm/chain/genesis", 200, "{}")
                 .says("/darm/status", 200, "{}")

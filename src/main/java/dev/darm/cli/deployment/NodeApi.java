@@ -130,6 +130,11 @@ public final class NodeApi {
         throw new Failure(ExitCode.UNAVAILABLE, "no node could do it: " + String.join("; ", failures));
     }
 
+    /** The address that is asked first: that which answered last. */
+    public String preferred() {
+        return addresses.get(current);
+    }
+
     public JsonNode post(String path, JsonNode body, Duration timeout) {
         return good(call("POST", path, body.toString(), "application/json", timeout));
     }
