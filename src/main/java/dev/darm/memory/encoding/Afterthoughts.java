@@ -53,7 +53,7 @@ final class Afterthoughts {
 
     /** Any other word or two in brackets there, which state nothing by themselves: "The rent is 900 euros. (gross)" */
     private static final Pattern ASIDE = Pattern.compile(
-            "(?<=[\\p{L}\\p{N}`%]{2})\\. \\((?<words>[\\p{L}\\p{N}][^\\s():]{0,30}(?: [^\\s():]{1,30})?)\\)\\.?"
+            "(?<=[\\p{L}\\p{N}`%]{2})\\. \\((?<words>(?:(?:\\+/-|[\u00B1~<>+-]) ?(?=\\d))?[\\p{L}\\p{N}][^\\s():]{0,30}(?: [^\\s():]{1,30})?)\\)\\.?"
                     + AT_THE_END);
 
     /** The same in square brackets, where it may be what is left of a link: "Ines books the hall. [Done]" */

@@ -39,6 +39,10 @@ final class AsciiDocInline {
     private static final Pattern BETWEEN_PLUSES =
             Pattern.compile("`[^`]{1,300}`|(?<![\\w+\\\\])(\\+{1,3})([^\\s+`][^+`]{0,200}+)(?<=\\S)\\1(?![\\w+])");
 
+    /** A tag of HTML that is passed through: {@code +++<u>+++}. */
+    private static final Pattern PASSED_TAG =
+            Pattern.compile("\\+{3}(</?(?:u|b|i|s|del|ins|em|strong|sub|sup|br)/?>)\\+{3}");
+
     /** The marks within curved quotation marks: {@code "`so`"}, and in older documents {@code ``so''}. */
     private static final Pattern QUOTED =
             Pattern.compile("(?<![\\w`])(?:\"`([^`]{1,300}+)`\"|``([^`]{1,300}?)'')(?![\\w`])");
@@ -128,6 +132,7 @@ final class AsciiDocInline {
                         link.group(2) == null || link.group(2).isEmpty() ? link.group(1) : link.group(2)));
         text = KEY.matcher(text).replaceAll("$1");
         text = MENU.matcher(text).replaceAll("$1 > $2");
+        text = PASSED_TAG.matcher(text).replaceAll("$1");
         text = BETWEEN_PLUSES.matcher(text).replaceAll(found -> found.group(1) == null ? "$0" : "`$2`");
         if (text.indexOf('&') >= 0) text = CODE.matcher(text).replaceAll(AsciiDocInline::withoutEntities);
         return MARKED.matcher(text).replaceAll("$1");

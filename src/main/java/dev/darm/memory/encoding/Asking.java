@@ -1,7 +1,24 @@
 package dev.darm.memory.encoding;
 
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** A text that ends with a question, parted into what it tells and what it asks: a message may do both. */
 public record Asking(String told, String asked) {
+
+    /** A question of its own behind a comma, a dash or the end of a line. "…, right?" and "…, isn't it?" are none: they put what stands before them in doubt. */
+    private static final Pattern APPENDED = Pattern.compile("(?i)(?:[,;] | [-\u2013\u2014]{1,2} |\\n)(?="
+            + "(?:any(?:one|body|thing)?|(?:who|what|when|where|how) (?:can|could|should|will|has|do|does)|(?:can|could|will|shall|should) (?:we|you|i|some\\p{L}++|any\\p{L}++)) "
+            + "(?!(?:\\p{L}++ )?(?:confirm|verify|agree|think))[^.!?\\n]{1,200}+\\?$)");
+
+    /** With one of these, the words before a question only suppose, doubt or ask too. */
+    private static final Set<String> UNSURE = StopWords.words(
+            "if when whenever once unless whether suppose supposing assume assuming say imagine case given would wonder wondering what who why how where which");
+
+    /** In words. */
+    private static final int SHORTEST = 4;
 
     /** All from its first question on is asked. */
     public static Asking of(String text) {
@@ -12,5 +29,23 @@ public record Asking(String told, String asked) {
                 .findFirst()
                 .orElse(0);
         return new Asking(folded.substring(0, first), folded.substring(first));
+    }
+
+    /** {@code message} as two sentences, where it runs from a statement into a question: "the pump has failed again, any ideas?" */
+    static String apart(String message) {
+        if (message.indexOf('?') != message.length() - 1) return message;
+        Matcher appended = APPENDED.matcher(message);
+        if (!appended.find()) return message;
+        String told = message.substring(0, appended.start()).stripTrailing();
+        List<String> words = Assertion.words(told);
+        if (words.size() < SHORTEST
+                || !Character.isLetterOrDigit(told.codePointBefore(told.length()))
+                || Assertion.verb(words.getFirst())
+                || words.stream().noneMatch(Assertion::verb)
+                || words.stream().anyMatch(UNSURE::contains)) return message;
+        return told
+                + (appended.group().equals("\n") ? ".\n" : ". ")
+                + Character.toUpperCase(message.charAt(appended.end()))
+                + message.substring(appended.end() + 1);
     }
 }

@@ -80,6 +80,11 @@ final class ChatPassages {
             STAMP
                     + "(?:\\*{1,3}|-!-|-->|<--|--|==|[\u2190\u2192\u21D0\u21D2])\\s.*|=== \\S++ (?:is now known as|changed the topic|\\[\\S++] +has (?:joined|left)) .*");
 
+    /** Of these, what somebody tells of themselves in a sentence: {@code * marta has taken over the keys}. */
+    private static final Pattern ACTION = Pattern.compile(STAMP
+            + "\\*\\s++(\\S{1,40}) (?![(\\[]|(?:has )?(?:joined|left|quit|parted|kicked|changed)\\b|is now known as|sets (?:mode|ban)|(?:gives|removes) (?:channel|voice|ban))"
+            + "(\\S++(?: \\S++){3}.*)");
+
     /** The line by which a log says that another day has begun: {@code --- Day changed Wed Dec 31 2025}. */
     private static final Pattern DAY_CHANGED = Pattern.compile(
             "-{2,3} (?:Day changed|Log opened) \\w{3} (\\w{3}) (\\d{1,2}) (?:\\d{2}:\\d{2}:\\d{2} )?(\\d{4}).*");
@@ -285,7 +290,7 @@ final class ChatPassages {
     }
 
     private void take(String source, int number) {
-        Optional<Matcher> logged = logged(source);
+        Optional<Matcher> logged = logged(source).or(() -> action(source));
         Optional<Matcher> message = logged.isPresent() ? Optional.empty() : message(source);
         if (logged.isPresent()) {
             end();
@@ -321,6 +326,14 @@ final class ChatPassages {
             line = number;
             text.append(source);
         }
+    }
+
+    /** Of somebody who writes too: programs put their own notices behind a star as well. */
+    private Optional<Matcher> action(String line) {
+        Matcher action = ACTION.matcher(head(line));
+        return !exported && action.matches() && names.containsAll(Assertion.words(action.group(7)))
+                ? Optional.of(action)
+                : Optional.empty();
     }
 
     private void begin(String name, String clock, String said, int number) {
@@ -385,7 +398,7 @@ final class ChatPassages {
     }
 
     private void end() {
-        String said = REPLYING.matcher(text.toString().strip()).replaceFirst("");
+        String said = Asking.apart(REPLYING.matcher(text.toString().strip()).replaceFirst(""));
         text.setLength(0);
         exported = false;
         // Zoom has the words below the name

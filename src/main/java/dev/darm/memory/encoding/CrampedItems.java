@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Items that people type without a space behind the dash: "-The key is with Ines". They are told from the options of a program by how most of them begin. */
+/** Items that people type without a space behind the dash: "-The key is with Ines". They are told from the options of a program by how most of them begin. And inner items with a second dash in the place of an indent. */
 final class CrampedItems {
 
     private static final int FEWEST = 2;
@@ -21,7 +21,24 @@ final class CrampedItems {
     /** Beside such a line a dash says that its line was taken out. */
     private static final Pattern OF_A_DIFF = Pattern.compile("@@ -\\d|\\+\\p{L}");
 
+    /** Below an item, one more dash is one step further in. */
+    private static final Pattern DEEPER = Pattern.compile("(-{1,2})- (?=\\p{L})");
+
     private CrampedItems() {}
+
+    /** Indents the items "-- …" and "--- …" among {@code lines} from the index {@code from} on. */
+    static void nest(List<String> lines, int from) {
+        boolean listed = false;
+        String fence = "";
+        for (int at = from; at < lines.size(); at++) {
+            String line = lines.get(at);
+            fence = BlockMarks.fenceBehind(line, fence);
+            Matcher deeper = DEEPER.matcher(line);
+            if (listed && deeper.lookingAt())
+                lines.set(at, "  ".repeat(deeper.group(1).length()) + "- " + line.substring(deeper.end()));
+            else listed = fence.isEmpty() && line.startsWith("- ");
+        }
+    }
 
     /** Puts the space into those of {@code lines} from the index {@code from} on. */
     static void part(List<String> lines, int from) {

@@ -15,6 +15,9 @@ final class LeadIns {
     /** The same for one that does not point at what follows: "All options are set in the [Lamp] section:". */
     private static final int FEWEST_WORDS_OF_ITS_OWN = 7;
 
+    /** So many words tell something beside "the following". Chosen. */
+    private static final int MORE_THAN_AN_ANNOUNCEMENT = 17;
+
     private static final Pattern POINTS = Pattern.compile(
             "(?i)\\b(?:follow(?:s|ing)?|below|here|th(?:is|ese)|examples?|e\\.g|like|such|so|some|several|various|folgend\\w*|hier|diese\\w?|suivant\\w*|voici|siguientes?)\\b"
                     + "|\\b(?:is|are|be|includes?|with|by|to|of|as|for|using|run|use|sind|ist):$");
@@ -25,7 +28,7 @@ final class LeadIns {
 
     /** The same word where it means "after" or "obeying": "the day following a holiday", "on the following Monday". */
     private static final Pattern COMES_AFTER = Pattern.compile(
-            "(?i)(?<!\\bthe )\\bfollowing (?:the|an?|this|that|his|her|its|my|our|your|their|each|any|every|them|it|up)\\b"
+            "(?i)(?<!\\bthe )\\bfollowing (?:the|an?|this|that|his|her|its|my|our|your|their|each|any|every|them|it|up|\\p{L}++['\u2019]s)\\b"
                     + "|\\bthe following (?:\\p{L}*day|week|weekend|month|year|morning|evening|night)\\b(?= *+[.,!]| (?:at|in|by|if|and|or|the|we)\\b)");
 
     private static final Pattern POINTS_DOWN = Pattern.compile("(?i)\\b(?:these|below)\\b");
@@ -64,7 +67,8 @@ final class LeadIns {
     static String beforeSentences(String paragraph) {
         return kept(
                 paragraph,
-                last -> words(last) >= FEWEST_WORDS && !ANNOUNCES.matcher(last).find() || standsAlone(last));
+                last -> words(last) >= (ANNOUNCES.matcher(last).find() ? MORE_THAN_AN_ANNOUNCEMENT : FEWEST_WORDS)
+                        || standsAlone(last));
     }
 
     /** Whether {@code paragraph} ends with a sentence that a list completes, and does not only have the word for that. */
@@ -122,20 +126,14 @@ final class LeadIns {
         for (int at = 0; at < lines.length; at++) {
             if (BlockMarks.fence(lines[at]).isPresent()) break;
             if (BlockMarks.listMark(lines[at]) == 0) continue;
-            if (item >= 0 && BlockMarks.indent(lines[at]) <= BlockMarks.indent(lines[item])) {
+            if (item >= 0) {
+                boolean beside = BlockMarks.indent(lines[at]) <= BlockMarks.indent(lines[item]);
                 int last = at - 1;
                 while (lines[last].isBlank()) last--;
                 String end = lines[last].stripTrailing();
                 String text = Texts.folded(String.join(" ", List.of(lines).subList(item, last + 1)))
                         .strip();
-                // a step is followed by the next one, whatever it says; and a sentence completes none
-                if (Place.announces(text)
-                        && (Character.isDigit(text.charAt(0))
-                                || !announces(text)
-                                || areSentences(lines[at].strip())
-                                || !ANNOUNCES
-                                        .matcher(text.substring(0, text.length() - 1) + ":")
-                                        .find())) {
+                if (Place.announces(text) && (!announces(text) || beside && !isCompletedBy(text, lines[at].strip()))) {
                     lines[last] = end.substring(0, end.length() - 1);
                     changed = true;
                 }
@@ -143,6 +141,13 @@ final class LeadIns {
             item = at;
         }
         return changed ? passage.withText(String.join("\n", lines)) : passage;
+    }
+
+    /** A step is followed by the next one, whatever it says; and a sentence completes none. */
+    private static boolean isCompletedBy(String item, String next) {
+        return !Character.isDigit(item.charAt(0))
+                && !areSentences(next)
+                && ANNOUNCES.matcher(item.substring(0, item.length() - 1) + ":").find();
     }
 
     /** {@code passage} in which the lead-ins of paragraphs and indented code within a list stay, as far as they say something {@link #alone}. */

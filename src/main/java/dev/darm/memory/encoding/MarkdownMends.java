@@ -14,6 +14,7 @@ final class MarkdownMends {
         CaptionsBelow.lift(lines, from);
         IndentedNotes.mark(lines, from);
         CrampedItems.part(lines, from);
+        CrampedItems.nest(lines, from);
         ShellSessions.mend(lines, from);
         TermEntries.mark(lines, from);
         InterruptedSentences.join(lines, from);

@@ -132,10 +132,12 @@ final class NoteLines {
         else placed(line, labels, line.words());
     }
 
-    /** One list of them, without the questions. Of a long one, what has a figure is a passage of its own too. */
+    /** One list of them, without the questions; a line that tells before it asks is a statement. Of a long list, what has a figure is a passage of its own too. */
     private void things(List<MeantLine> all, List<String> labels) {
-        List<MeantLine> lines =
-                all.stream().filter(line -> !line.words().endsWith("?")).toList();
+        List<MeantLine> lines = new ArrayList<>();
+        for (MeantLine line : all)
+            if (!line.words().endsWith("?")) lines.add(line);
+            else if (Assertion.states(Asking.of(line.words()).told())) statement(line, labels);
         List<String> items = lines.stream()
                 .map(line -> InnerPoints.joined(Texts.withoutClosing(line.words(), ".;, ")))
                 .toList();

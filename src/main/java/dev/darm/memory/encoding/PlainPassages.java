@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Plain text into passages: a paragraph each, parted by blank lines, under the headings that plain text has: {@code == Economy ==} of a
- * wiki, a line that the next one underlines, the capitals of a manual page. In a manual page and in reStructuredText the term of a {@link Definition}
+ * wiki, a line that the next one underlines, the capitals of a manual page. In a manual page, among {@link OptionEntries} and in reStructuredText the term of a {@link Definition}
  * heads all that is indented below it.
  *
  * <p>What is indented is code unless it explains a term or reads as prose. A paragraph that ends with a colon takes the list or the short code behind it along.
@@ -90,14 +90,14 @@ final class PlainPassages {
         this.manual = IntStream.range(0, lines.size())
                 .anyMatch(at -> ManualTitle.at(lines, at).isPresent());
         this.restructured = restructured;
-        this.hasTerms = manual || restructured;
+        this.hasTerms = manual || restructured || OptionEntries.areIn(lines);
         this.lines = new ArrayList<>(
                 hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
         this.title = hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, this.lines);
         if (!manual) IndentedSections.ofText(this.lines, restructured, sections);
         if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
-        this.margin = restructured ? 0 : manual ? marginOfManual(lines) : margin(lines);
+        this.margin = manual && !restructured ? marginOfManual(lines) : hasTerms ? 0 : margin(lines);
         this.date = NoteDate.of(uri, lines).or(new NoteDate(stated, false));
         this.captions = Captions.of(manual ? List.of() : this.lines, at -> headingAt(at) > at);
         this.unwrapped = !hasTerms
@@ -110,7 +110,9 @@ final class PlainPassages {
     static List<Passage> of(String uri, List<String> lines) {
         return new PlainPassages(
                         uri,
-                        ReleaseNotes.headed(lines).stream().map(NoteMarks::box).toList(),
+                        ReleaseNotes.headed(OptionEntries.withoutMarks(lines)).stream()
+                                .map(NoteMarks::box)
+                                .toList(),
                         false,
                         Optional.empty())
                 .run();

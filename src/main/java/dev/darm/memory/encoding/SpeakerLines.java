@@ -17,12 +17,15 @@ final class SpeakerLines {
     private static final Pattern PLAIN_NAME =
             Pattern.compile("[ \\t]*+(?:[-*+] )?\\p{Lu}\\p{Ll}{1,20}(?: \\p{Lu}\\p{Ll}{1,20})?: ");
 
+    /** A name in a chat, which may have no capital. */
+    private static final String NICK = "\\p{Ll}[\\p{L}\\d_-]{2,30}+";
+
     static final String CLOCK = "\\d{1,2}:\\d\\d(?::\\d\\d)?";
 
     private static final String STAMP = "[\\[(]" + CLOCK + "[])]";
 
     private static final Pattern TURN = Pattern.compile("(?m)^(?<head>[ \\t]*+(?:[-*+] )?(?:" + STAMP + " )?(?<name>"
-            + NAME + ")(?: " + STAMP + ")?: )(?<said>\\p{Lu}.{1,2000})$");
+            + NAME + "|" + NICK + ")(?: " + STAMP + ")?: )(?<said>\\p{Lu}.{1,2000})$");
 
     static final Pattern OF_ONESELF = Pattern.compile("\\b(?:I|[Mm]y|me|[Ii]ch|[Mm]ein\\w{0,2}|[Jj]e|[Yy]o)\\b(?!/)");
 
@@ -40,14 +43,19 @@ final class SpeakerLines {
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String named = TURN.matcher(text)
                 .replaceAll(turn -> Matcher.quoteReplacement(
-                        isTurn(turn.group("head"))
+                        isTurn(turn.group("head"), turn.group("name"))
                                 ? turn.group("head") + named(turn.group("name"), turn.group("said"))
                                 : turn.group()));
         return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
     }
 
-    private static boolean isTurn(String head) {
+    private static boolean isTurn(String head, String name) {
+        if (isANick(name)) return !CommonWords.has(name);
         return head.indexOf(':') < head.length() - 2 || PLAIN_NAME.matcher(head).matches();
+    }
+
+    private static boolean isANick(String name) {
+        return Character.isLowerCase(name.charAt(0));
     }
 
     private static String named(String speaker, String said) {
@@ -62,6 +70,7 @@ final class SpeakerLines {
             // one
             boolean lost = (at == 1 && said.charAt(sentences.getFirst().to() - 1) == '?'
                             || OPINION.matcher(sentence).find())
+                    && !isANick(speaker)
                     && !CommonWords.has(speaker.toLowerCase(Locale.ROOT));
             if (!lost && !OF_ONESELF.matcher(sentence).find()) continue;
             all.append(said, copied, span.from()).append(speaker).append(": ");

@@ -22,13 +22,14 @@ final class TableRemarks {
         List<Passage> all = new ArrayList<>();
         for (int at = 2; at < lines.length; at++) {
             List<String> cells = PassageBlocks.cells(lines[at]);
-            if (cells.isEmpty()) continue;
-            String words = cells.getFirst();
+            int column = (int) cells.stream().takeWhile(String::isEmpty).count();
+            if (column == cells.size()) continue;
+            String words = cells.get(column);
             boolean across = cells.stream().allMatch(words::equals);
             // below "Myth" or "Task", and beside an empty "Done", it is no fact by itself
-            String head = heads.isEmpty() ? "" : heads.getFirst();
+            String head = column < heads.size() ? heads.get(column) : "";
             boolean alone = (!head.isEmpty() || heads.stream().allMatch(String::isEmpty))
-                    && cells.stream().skip(1).allMatch(String::isEmpty);
+                    && cells.stream().skip(column + 1L).allMatch(String::isEmpty);
             if (!across && !alone || !isASentence(words)) continue;
             if (across) lines[at] = TableLines.row(List.of(words));
             String said = across || head.isEmpty() ? words : head + ": " + InnerPoints.joined(words);

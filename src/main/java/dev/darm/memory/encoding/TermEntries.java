@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class TermEntries {
 
     /** So many different terms below one heading, with one sign behind them. Chosen. */
-    private static final int FEWEST = 3;
+    private static final int FEWEST = 2;
 
     private static final Pattern ENTRY = Pattern.compile(
             "(?<term>`[^`]{1,60}`|\\p{Lu}[\\p{L}\\p{N}'\u2019/-]{1,30}+(?: [\\p{L}\\p{N}&%'\u2019/-]{1,30}){0,3}?)(?: \\([^()]{1,60}\\))?"

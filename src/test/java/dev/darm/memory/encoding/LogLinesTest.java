@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log of a chat is read message by message, whatever has kept it and wherever it was pasted. */
@@ -36,6 +37,40 @@ class LogLinesTest {
         assertThat(ReadClaims.placed("2026-03-04.log", log(form)))
                 .hasSize(24)
                 .contains("4 [ines › 2026-03-04 19:13] " + KILN);
+    }
+
+    @Test
+    void whatSomebodyTellsOfThemselvesIsAMessageAndANoticeIsNone() {
+        String log = log("[19:%d] <%s> %s") + """
+                [19:40] * olaf has taken over the keys of the shed
+                [19:41] * olaf (~clay@pots.example) has joined the channel #pots
+                [19:42] * olaf has quit (gone for the night, see you)
+                [19:43] * Topic for #pots is how to glaze a bowl
+                [19:44] * ines waves
+                """;
+
+        assertThat(ReadClaims.texts("2026-03-04.log", log))
+                .hasSize(25)
+                .endsWith("olaf: has taken over the keys of the shed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        the wheel has stopped again - any ideas?              | true
+        the wheel has stopped again, who can look at it?      | true
+        the wheel has stopped again, right?                   | false
+        the wheel has stopped again, can anyone confirm that? | false
+        if the wheel has stopped again, who can look at it?   | false
+        has the wheel stopped again, anyone know?             | false
+        the old wheel in the shed, any ideas?                 | false
+        """)
+    void aMessageMayTellBeforeItAsks(String message, boolean tells) {
+        String log = log("[19:%d] <%s> %s") + "[19:40] <olaf> " + message + "\n";
+
+        for (String name : List.of("2026-03-04.log", "pots.log"))
+            assertThat(ReadClaims.texts(name, log))
+                    .filteredOn(claim -> claim.contains("wheel"))
+                    .hasSize(tells ? 1 : 0);
     }
 
     @Test
