@@ -245,10 +245,12 @@ final class Clues {
                 || Cases.differ(question.text(), text) && Cases.differ(question.text(), where + " " + text)
                 || fit.isOnTheOtherSide(text)
                 || isOnTheContrary(candidate)
+                || language == Language.ENGLISH && LookAlikes.areMixedUp(question, candidate, term -> has(place, term))
                 || hasAnotherSign(place)
                 || hasAnotherNumber(place)
                 || Superlative.isAnyRow(question.text(), text)
-                || EmptyCell.isAskedFor(question, candidate, candidates);
+                || EmptyCell.isAskedFor(question, candidate, candidates)
+                || EmptyCell.isOfNoColumn(question, candidate);
     }
 
     private boolean isOnTheContrary(Candidate candidate) {
@@ -483,7 +485,7 @@ final class Clues {
 
     /**
      * Whether a number of the question, or a name with one, stands neither in the claim nor in its place or passage. Where the reranker is sure, a name such as
-     * "ext4" may be missing like any other word, unless the claim has another of its kind.
+     * "ext4" may be missing like any other word, as "W3C" always may, unless the claim has another of its kind.
      */
     boolean lacksNumber(int place) {
         Candidate candidate = candidates.get(place);
@@ -500,7 +502,7 @@ final class Clues {
                     ? WrittenNumbers.areIn(word, there, candidate.claim().text())
                     : name.isIn(candidate, there)) continue;
             if (name == null
-                    || !Fit.isVouchedFor(candidate)
+                    || name.endsWithItsNumber() && !Fit.isVouchedFor(candidate)
                     || name.hasSiblingIn(
                             candidate.heading() + " " + candidate.claim().text())) return true;
         }

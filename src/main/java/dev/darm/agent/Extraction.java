@@ -258,7 +258,7 @@ public final class Extraction {
 
     /** Names the word that is spelt nearly as {@code name}, where memory has one: only who asks knows whether that was meant. */
     private static String nearestTo(String name, Found.Context found) {
-        String nearly = found.spelt(name);
+        String nearly = Slips.mended(name, found);
         return nearly.equals(name) ? " What comes nearest is on another name." : " Did you mean “" + nearly + "”?";
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names that were mistyped. A name that is one letter away from another may well be somebody else's, as Mario and Maria, or Daniel and Daniela; so only what
@@ -109,10 +110,25 @@ final class Slips {
 
     /** Says how the mistyped names of {@code text} were read; empty where it has none. */
     static String remark(String text, Found.Context found) {
-        return in(text, found, true).stream()
-                .filter(Extraction::isName)
-                .map(name -> "“" + name + READ_AS + found.spelt(name) + "”")
+        return Stream.concat(
+                        in(text, found, true).stream().filter(word -> Extraction.isName(word) || isAName(word, found)),
+                        in(text, found, false).stream().filter(word -> isAName(word, found)))
+                .map(name -> "“" + name + READ_AS + mended(name, found) + "”")
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Whether {@code word} was typed in small letters and taken for one that memory writes with a capital within a sentence. */
+    private static boolean isAName(String word, Found.Context found) {
+        String meant = found.spelt(word);
+        if (!Character.isLowerCase(word.charAt(0)) || meant.equals(word) || CommonWords.has(meant)) return false;
+        Pattern name = Pattern.compile("\\p{Ll},? (?=\\p{Lu})(?iu:" + Pattern.quote(meant) + ")\\b");
+        return found.candidates().stream()
+                .anyMatch(one -> name.matcher(one.claim().text()).find());
+    }
+
+    /** The word of memory that {@code name} was taken for, with a capital where that has one; else itself. */
+    static String mended(String name, Found.Context found) {
+        return name.charAt(0) + found.spelt(name).substring(1);
     }
 
     /** Whether {@code note} has such a {@link #remark}. */

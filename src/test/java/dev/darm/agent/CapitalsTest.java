@@ -65,7 +65,7 @@ class CapitalsTest {
 
     @Test
     void theAnswerSaysHowANounWasRead() throws IOException {
-        assertThat(agent.ask("When does the Bakup run?").reason()).isEqualTo("“Bakup” was read as “backup”");
+        assertThat(agent.ask("When does the Bakup run?").reason()).isEqualTo("“Bakup” was read as “Backup”");
     }
 
     @ParameterizedTest
@@ -84,6 +84,6 @@ class CapitalsTest {
     @Test
     void aNameThatIsSpeltNearlySoIsOffered() throws IOException {
         assertThat(agent.ask("Which port does the Grafna dashboard listen on?").reason())
-                .isEqualTo("No memory knows “Grafna”. Did you mean “grafana”?");
+                .isEqualTo("No memory knows “Grafna”. Did you mean “Grafana”?");
     }
 }

@@ -57,7 +57,7 @@ class RespellingTest {
         Answer answer = agent.ask("How many trees does the orchrad of Bordewack have?");
 
         assertThat(answer.text()).contains("41");
-        assertThat(answer.reason()).isEqualTo("“Bordewack” was read as “bordewick”");
+        assertThat(answer.reason()).isEqualTo("“Bordewack” was read as “Bordewick”");
         assertThat(agent.ask("How many trees does the orchard of Bordewack have?")
                         .reason())
                 .startsWith("No memory knows “Bordewack”");

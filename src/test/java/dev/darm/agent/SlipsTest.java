@@ -38,7 +38,7 @@ class SlipsTest {
             for (int time = 0; time < 2; time++) {
                 Answer answer = agent.ask("How many litres does the pump of Bordeiwck lift?");
                 assertThat(answer.text()).contains("6507");
-                assertThat(answer.reason()).isEqualTo("“Bordeiwck” was read as “bordewick”");
+                assertThat(answer.reason()).isEqualTo("“Bordeiwck” was read as “Bordewick”");
             }
             assertThat(agent.ask("How many litres does the pump of Bordewack lift?")
                             .abstained())

@@ -68,6 +68,15 @@ class SuperlativeTest {
         agent.close();
     }
 
+    @Test
+    void aColumnMayBeCalledTotal() throws IOException {
+        try (AgentWithNotes club = new AgentWithNotes(Optional.empty())) {
+            club.learn("choirs.csv", "choir,men,women,total\nOrrby,9,30,39\nLindow,12,14,26\nGotha,20,21,41\n");
+
+            assertThat(club.ask("Which choir has the lowest total?").text()).contains("Lindow");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Which village had the most floods?                   | Gotha

@@ -60,17 +60,18 @@ public final class NumberedThings {
         if (!Assertion.digit(question)) return false;
         List<MatchResult> said =
                 NUMBERED.matcher(text.toLowerCase(Locale.ROOT)).results().toList();
-        return NUMBERED.matcher(question.toLowerCase(Locale.ROOT))
+        return NUMBERED.matcher(NamedDate.replaced(question, date -> ",").toLowerCase(Locale.ROOT))
                 .results()
                 .filter(asked -> isANoun(asked.group(1)))
                 .anyMatch(asked -> said.stream().anyMatch(one -> one.group(1).equals(asked.group(1)))
                         && !has(text, Long.parseLong(asked.group(2))));
     }
 
-    /** Whether {@code number} stands in {@code text}, and not within a date or a time. */
+    /** Whether {@code number} stands in {@code text}, and not as a day, a month or within a time. */
     private static boolean has(String text, long number) {
         return Pattern.compile("(?<!\\d[:-]?)0*" + number + "(?!\\d|[:-]\\d\\d)")
-                .matcher(text.replace(",", ""))
+                .matcher(NamedDate.replaced(text, date -> date.year() > 0 ? " " + date.year() : " ")
+                        .replace(",", ""))
                 .find();
     }
 

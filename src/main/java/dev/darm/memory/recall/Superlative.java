@@ -63,7 +63,7 @@ public record Superlative(String text, String word, String named, List<String> i
 
     /** Words by which another row is meant than the first, or a sum over several. */
     private static final Pattern ANOTHER = Pattern.compile(
-            "\\b(?:second|third|next|2nd|3rd|at (?:least|most)|not|no|non|without|except|but|besides|other|after|before|since|under|over|than|per|each|total|overall|average)\\b|n['\u2019]t\\b");
+            "\\b(?:second|third|next|2nd|3rd|at (?:least|most)|not|no|non|without|except|but|besides|other|after|before|since|under|over|than|per|each|total(?!$| (?:in|of|among) )|overall|average)\\b|n['\u2019]t\\b");
 
     /** Terms that only tie the question together. */
     private static final Set<String> TIES = Set.copyOf(
