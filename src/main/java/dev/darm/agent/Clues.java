@@ -249,8 +249,7 @@ final class Clues {
                 || hasAnotherSign(place)
                 || hasAnotherNumber(place)
                 || Superlative.isAnyRow(question.text(), text)
-                || EmptyCell.isAskedFor(question, candidate, candidates)
-                || EmptyCell.isOfNoColumn(question, candidate);
+                || EmptyCell.isAskedFor(question, candidate, candidates);
     }
 
     private boolean isOnTheContrary(Candidate candidate) {
@@ -485,7 +484,7 @@ final class Clues {
 
     /**
      * Whether a number of the question, or a name with one, stands neither in the claim nor in its place or passage. Where the reranker is sure, a name such as
-     * "ext4" may be missing like any other word, as "W3C" always may, unless the claim has another of its kind.
+     * "ext4" may be missing like any other word, unless the claim has another of its kind.
      */
     boolean lacksNumber(int place) {
         Candidate candidate = candidates.get(place);
@@ -502,7 +501,7 @@ final class Clues {
                     ? WrittenNumbers.areIn(word, there, candidate.claim().text())
                     : name.isIn(candidate, there)) continue;
             if (name == null
-                    || name.endsWithItsNumber() && !Fit.isVouchedFor(candidate)
+                    || !Fit.isVouchedFor(candidate)
                     || name.hasSiblingIn(
                             candidate.heading() + " " + candidate.claim().text())) return true;
         }

@@ -1,53 +1,22 @@
 package dev.darm.agent;
 
 import dev.darm.memory.encoding.Terms;
-import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * The test whether a question asks for a cell that is empty, or not there: a row without a day of release has other days, and none of them answers "When was it
- * released?"; nor does a book's author tell its publisher.
- */
+/** The test whether a question asks for a cell that is empty: a row without a day of release has other days, and none of them answers "When was it released?". */
 final class EmptyCell {
 
     /** As a row is read: {@code head: cell; head: cell}. */
     private static final Pattern HEAD = Pattern.compile("(?:^|; |: )([^:;]{1,60})(?=: )");
 
-    /** The words by which a question names a column. */
-    private static final Pattern COLUMN = Pattern.compile(
-            "(?i)\\s*+(?:(?:what|who)(?: is|['\u2019]s| was| are| were) the (?<of>[a-z ]{3,40}?) of |(?:how many|which) (?<counted>[a-z]{3,30}) (?:do|does|did) )");
-
-    /** With fewer heads it may be a sentence with colons. */
-    private static final int FEWEST_HEADS = 3;
-
-    /** So many first letters of a word tell it in a head, which may be "PARTNO" or "commonname". */
-    private static final int TELLING = 3;
-
     private EmptyCell() {}
-
-    /** Whether {@code question} names a column of which {@code row} and its place have no word. Where the reranker is sure, it is there under another name. */
-    static boolean isOfNoColumn(Question question, Candidate row) {
-        Matcher asked = COLUMN.matcher(question.text());
-        String text = row.claim().text();
-        if (!asked.lookingAt()
-                || row.likely().isEmpty()
-                || Fit.isVouchedFor(row)
-                || !text.contains("; ")
-                || HEAD.matcher(text).results().count() < FEWEST_HEADS) return false;
-        String said = (row.heading() + " " + text).toLowerCase(Locale.ROOT);
-        return Texts.lowerCaseWords(Objects.requireNonNullElse(asked.group("of"), asked.group("counted"))).stream()
-                .noneMatch(word -> said.contains(word.substring(0, Math.min(word.length(), TELLING))));
-    }
 
     /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has. */
     static boolean isAskedFor(Question question, Candidate row, List<Candidate> others) {

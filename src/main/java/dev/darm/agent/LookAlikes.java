@@ -21,10 +21,11 @@ final class LookAlikes {
             List.of("under", "over"),
             List.of("micro", "macro"),
             List.of("intra", "inter"),
-            List.of("pre", "post"),
-            List.of("up", "down"),
-            List.of("in", "out"),
-            List.of("im", "ex"));
+            List.of("pre", "post"));
+
+    /** The same for words of every day. A sentence with two parts may say the other side in other words: "It imports CSV and saves PDF". */
+    private static final List<List<String>> DIRECTIONS =
+            List.of(List.of("up", "down"), List.of("in", "out"), List.of("im", "ex"));
 
     /** The letters behind such a beginning. */
     private static final int SHORTEST_REST = 4;
@@ -47,13 +48,17 @@ final class LookAlikes {
         // where more is missing, the scores tell
         if (lacking.size() != 1) return false;
         String asked = question.words().getOrDefault(lacking.getFirst(), "").toLowerCase(Locale.ROOT);
-        return Texts.lowerCaseWords(candidate.claim().text()).stream()
-                .filter(said -> areOpposed(asked, said) || areRareAndAlike(asked, said))
+        List<String> words = Texts.lowerCaseWords(candidate.claim().text());
+        boolean oneSided = !words.contains("and") && !words.contains("but");
+        return words.stream()
+                .filter(said -> areOpposed(OPPOSED, asked, said)
+                        || oneSided && areOpposed(DIRECTIONS, asked, said)
+                        || areRareAndAlike(asked, said))
                 .anyMatch(said -> !question.terms().containsAll(Terms.english(said)));
     }
 
-    private static boolean areOpposed(String one, String other) {
-        return OPPOSED.stream().anyMatch(pair -> begin(one, other, pair) || begin(other, one, pair));
+    private static boolean areOpposed(List<List<String>> pairs, String one, String other) {
+        return pairs.stream().anyMatch(pair -> begin(one, other, pair) || begin(other, one, pair));
     }
 
     private static boolean begin(String one, String other, List<String> beginnings) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param itself finds it also as a part of a longer name, which has no such term: "fail2ban-client"
  * @param sibling finds its letters with another number
  */
-record NumberedName(List<String> terms, Pattern itself, Pattern sibling, boolean endsWithItsNumber) {
+record NumberedName(List<String> terms, Pattern itself, Pattern sibling) {
 
     private static final Pattern WORD = Pattern.compile("((\\p{L}+)_?(\\d+)\\p{L}*)\\p{Punct}*");
 
@@ -27,8 +27,7 @@ record NumberedName(List<String> terms, Pattern itself, Pattern sibling, boolean
         return Optional.of(new NumberedName(
                 Question.numbers(word),
                 Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(1) + "(?![\\p{L}\\d]|[._]\\d)"),
-                Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(2) + "[ _-]?(?!" + name.group(3) + "(?!\\d))\\d"),
-                name.end(3) == name.end(1)));
+                Pattern.compile("(?i)(?<![\\p{L}\\d])" + name.group(2) + "[ _-]?(?!" + name.group(3) + "(?!\\d))\\d")));
     }
 
     /** Whether {@code candidate} or the name of its file has it; {@code there} knows its terms. */

@@ -13,8 +13,6 @@ final class WrittenNumbers {
 
     private static final Pattern WITH_LETTERS = Pattern.compile("\\W*(\\d{1,9})(\\p{L}{0,4})\\W*");
 
-    private static final Pattern SERIES = Pattern.compile("(\\d{1,3}\\.\\d{1,3})[?,]?");
-
     /** A time of day, or thousands. */
     private static final Pattern FIGURES = Pattern.compile(
             "(?<![\\d.,:])(?:\\d{1,2}(?::| ?h ?)\\d{2}|[1-9]\\d{0,2}(?:[.,' \\u00A0\\u202F]\\d{3}){1,3}|\\d{4,12})(?![.,:]?\\d)");
@@ -33,7 +31,7 @@ final class WrittenNumbers {
      */
     static boolean areIn(String word, Predicate<String> around, String claim) {
         if (Question.numbers(word).stream().allMatch(around)) return true;
-        if (isInOtherFigures(word, claim) || isASeriesIn(word, claim)) return true;
+        if (isInOtherFigures(word, claim)) return true;
         Matcher written = WITH_LETTERS.matcher(word.toLowerCase(Locale.ROOT));
         if (!written.matches()) return false;
         String said = claim.toLowerCase(Locale.ROOT);
@@ -54,15 +52,6 @@ final class WrittenNumbers {
     /** Whether {@code term} has a digit, or is a small number in letters. */
     static boolean isOne(String term) {
         return Question.hasDigit(term) || Terms.ofEach(COUNTS).contains(term);
-    }
-
-    /** Release 2.18.1 is one of 2.18. */
-    private static boolean isASeriesIn(String word, String claim) {
-        Matcher series = SERIES.matcher(word);
-        return series.matches()
-                && Pattern.compile("(?<![\\d.])" + Pattern.quote(series.group(1)) + "\\.(?:\\d{1,3}|x)(?!\\.?\\d)")
-                        .matcher(claim)
-                        .find();
     }
 
     /** "1200" and "1.200", "9h30" and "09:30". */

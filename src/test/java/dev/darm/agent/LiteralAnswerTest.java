@@ -203,42 +203,19 @@ class LiteralAnswerTest {
     }
 
     @Test
-    void norForAColumnThatItsTableLacks() throws IOException {
-        try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
-            agent.learn("library.csv", """
-                    Author,Title,Loans,Number of copies
-                    "Marsh, Odile",A Winter of Red Kites,83,6
-                    "Quill, Bertram",The Salt Road,41,2
-                    "Vane, Ilse",Nine Lanterns,17,1
-                    """);
-
-            assertThat(agent.ask("Who is the publisher of A Winter of Red Kites?")
-                            .abstained())
-                    .isTrue();
-            assertThat(agent.ask("How many pages does The Salt Road have?").abstained())
-                    .isTrue();
-            assertThat(agent.ask("Who is the author of A Winter of Red Kites?").text())
-                    .contains("Marsh");
-            assertThat(agent.ask("How many copies does The Salt Road have?").text())
-                    .contains("copies: 2");
-        }
-    }
-
-    @Test
-    void aNumberIsNotFoundInADayButInAReleaseOfItsSeries() throws IOException {
+    void theNumberOfAThingIsNotFoundInADay() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.of(new Sentences()))) {
             agent.learn("releases.csv", """
                     Release,Codename,Date
                     Lantern 9,Blue Wick,"July 14, 2022"
                     Lantern 10,Red Wick,"June 11, 2025"
                     """);
-            agent.learn("notes.txt", NOTES + "\nTallow 2.18.1 was released on Monday.\n");
+            agent.learn("notes.txt", NOTES + "\nIn week 12 March sales were 400 units.\n");
 
             assertThat(agent.ask("What is the codename of Lantern 11?").abstained())
                     .isTrue();
             assertThat(agent.ask("Which release came out on June 11?").text()).contains("Red Wick");
-            assertThat(agent.ask("When was Tallow 2.18 released?").text()).contains("Monday");
-            assertThat(agent.ask("When was Tallow 2.1 released?").abstained()).isTrue();
+            assertThat(agent.ask("What were sales in week 12?").text()).contains("400");
         }
     }
 

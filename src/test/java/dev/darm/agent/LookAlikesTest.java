@@ -33,6 +33,8 @@ class LookAlikesTest {
 
                 Uploads and downloads are logged in the router.
 
+                The service can import CSV files and save them as PDF.
+
                 The ferry to Sundvik leaves at 7.
                 """);
     }
@@ -61,6 +63,7 @@ class LookAlikesTest {
         What is the treatment of hyperglycaemia? | insulin
         What is the dose of amoxicilin?          | 500 mg
         What is the download speed?              | 80 megabits
+        Can the service export PDF?              | as PDF
         Where are uploads logged?                | router
         """)
     void theSameWordIs(String question, String answer) throws IOException {

@@ -41,7 +41,7 @@ final class AsciiDocInline {
 
     /** A tag of HTML that is passed through: {@code +++<u>+++}. */
     private static final Pattern PASSED_TAG =
-            Pattern.compile("\\+{3}(</?(?:u|b|i|s|del|ins|em|strong|sub|sup|br)/?>)\\+{3}");
+            Pattern.compile("\\+{3}(</?(?:u|b|i|s|del|ins|em|strong|sub|sup)>)\\+{3}");
 
     /** The marks within curved quotation marks: {@code "`so`"}, and in older documents {@code ``so''}. */
     private static final Pattern QUOTED =

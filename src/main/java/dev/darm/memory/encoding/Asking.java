@@ -8,14 +8,19 @@ import java.util.regex.Pattern;
 /** A text that ends with a question, parted into what it tells and what it asks: a message may do both. */
 public record Asking(String told, String asked) {
 
-    /** A question of its own behind a comma, a dash or the end of a line. "…, right?" and "…, isn't it?" are none: they put what stands before them in doubt. */
-    private static final Pattern APPENDED = Pattern.compile("(?i)(?:[,;] | [-\u2013\u2014]{1,2} |\\n)(?="
-            + "(?:any(?:one|body|thing)?|(?:who|what|when|where|how) (?:can|could|should|will|has|do|does)|(?:can|could|will|shall|should) (?:we|you|i|some\\p{L}++|any\\p{L}++)) "
-            + "(?!(?:\\p{L}++ )?(?:confirm|verify|agree|think))[^.!?\\n]{1,200}+\\?$)");
+    /** A question of its own behind a comma, a dash or the end of a line. "…, right?" and "…, can you confirm?" are none: they put what stands before them in doubt. */
+    private static final Pattern APPENDED = Pattern.compile(
+            "(?i)(?:[,;] | [-\u2013\u2014]{1,2} |\\n)(?="
+                    + "(?:any(?:one|body|thing)?|(?:who|what|when|where|how) (?:can|could|should|will|has|do|does)|(?:can|could|will|shall|should) (?:we|you|i|some\\p{L}++|any\\p{L}++)) "
+                    + "(?!.{0,200}\\b(?:confirm|verify|check|agree|think|true|right|correct|sure|if|whether)\\b)[^.!?\\n]{1,200}+\\?$)");
 
-    /** With one of these, the words before a question only suppose, doubt or ask too. */
+    /** A statement begins with its subject; a condition or a question, "as soon as it is signed", does not. */
+    private static final Set<String> SUBJECTS =
+            StopWords.words("the my our i i'm i've we we're we've it it's there there's");
+
+    /** With one of these it only supposes, doubts or asks all the same. */
     private static final Set<String> UNSURE = StopWords.words(
-            "if when whenever once unless whether suppose supposing assume assuming say imagine case given would wonder wondering what who why how where which");
+            "if when whenever once unless whether time moment suppose assume guess say heard imagine would wonder wondering question what who why how where which");
 
     /** In words. */
     private static final int SHORTEST = 4;
@@ -40,7 +45,7 @@ public record Asking(String told, String asked) {
         List<String> words = Assertion.words(told);
         if (words.size() < SHORTEST
                 || !Character.isLetterOrDigit(told.codePointBefore(told.length()))
-                || Assertion.verb(words.getFirst())
+                || !SUBJECTS.contains(words.getFirst())
                 || words.stream().noneMatch(Assertion::verb)
                 || words.stream().anyMatch(UNSURE::contains)) return message;
         return told

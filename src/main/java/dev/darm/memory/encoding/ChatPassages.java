@@ -82,7 +82,7 @@ final class ChatPassages {
 
     /** Of these, what somebody tells of themselves in a sentence: {@code * marta has taken over the keys}. */
     private static final Pattern ACTION = Pattern.compile(STAMP
-            + "\\*\\s++(\\S{1,40}) (?![(\\[]|(?:has )?(?:joined|left|quit|parted|kicked|changed)\\b|is now known as|sets (?:mode|ban)|(?:gives|removes) (?:channel|voice|ban))"
+            + "\\*\\s++(\\S{1,40}) (?![(\\[]|(?:has |has been |was )?(?:joined|left|quit|parted|kicked|banned|changed|disconnected)\\b|is (?:now known as|away|back)|(?:has )?sets? (?:mode|ban|the topic)|(?:gives|removes) (?:channel|voice|ban))"
             + "(\\S++(?: \\S++){3}.*)");
 
     /** The line by which a log says that another day has begun: {@code --- Day changed Wed Dec 31 2025}. */
@@ -158,6 +158,9 @@ final class ChatPassages {
 
     /** Whether a message of WhatsApp is open, all of whose lines are its own. */
     private boolean exported;
+
+    /** Whether the open message is an {@link #ACTION}, which answers no question and ends none. */
+    private boolean acts;
 
     private ChatPassages(String uri, Order order) {
         this.uri = uri;
@@ -304,6 +307,7 @@ final class ChatPassages {
                     clock(head.group(4), head.group(5), head.group(6)),
                     " " + source.substring(forAnother ? relayed.end() : head.start(8)),
                     number);
+            acts = head.pattern() == ACTION;
         } else if (message.isPresent()) {
             end();
             Matcher head = message.get();
@@ -338,6 +342,7 @@ final class ChatPassages {
 
     private void begin(String name, String clock, String said, int number) {
         author = name.strip();
+        acts = false;
         names.addAll(Assertion.words(author));
         time = day.map(LocalDate::toString).orElse("") + clock;
         line = number;
@@ -398,7 +403,8 @@ final class ChatPassages {
     }
 
     private void end() {
-        String said = Asking.apart(REPLYING.matcher(text.toString().strip()).replaceFirst(""));
+        String written = REPLYING.matcher(text.toString().strip()).replaceFirst("");
+        String said = Asking.apart(written);
         text.setLength(0);
         exported = false;
         // Zoom has the words below the name
@@ -409,7 +415,7 @@ final class ChatPassages {
         Matcher addressed = ADDRESSED.matcher(head(said.lines().findFirst().orElse("")));
         String answered = addressed.matches() ? questions.getOrDefault(addressed.group(1), "") : "";
         if (!answered.isEmpty()) heading.add(answered);
-        else if (!asked.isEmpty() && !asker.equals(author)) heading.add(asked);
+        else if (!acts && !asked.isEmpty() && !asker.equals(author)) heading.add(asked);
         // without a day and a clock it is read as prose: its later sentences would lose the author, and a clock would
         // stand before
         // the first
@@ -417,7 +423,8 @@ final class ChatPassages {
         if (day.isPresent()) heading.add(time);
         for (Pieces.Piece piece : Pieces.of(new NoteDate(day, true).resolve(whole), line))
             passages.add(new Passage(uri, piece.line(), Headings.join(heading), piece.text(), Optional.empty()));
-        asked = question(said, lastAsked.getOrDefault(author, ""));
+        if (acts) return;
+        asked = question(written, lastAsked.getOrDefault(author, ""));
         lastAsked.put(author, asked);
         if (!asked.isEmpty()) questions.put(author, asked);
         asker = author;

@@ -21,7 +21,7 @@ final class CrampedItems {
     /** Beside such a line a dash says that its line was taken out. */
     private static final Pattern OF_A_DIFF = Pattern.compile("@@ -\\d|\\+\\p{L}");
 
-    /** Below an item, one more dash is one step further in. */
+    /** Below an item, one more dash is one step further in; below a whole sentence it may be a signature. */
     private static final Pattern DEEPER = Pattern.compile("(-{1,2})- (?=\\p{L})");
 
     private CrampedItems() {}
@@ -36,7 +36,7 @@ final class CrampedItems {
             Matcher deeper = DEEPER.matcher(line);
             if (listed && deeper.lookingAt())
                 lines.set(at, "  ".repeat(deeper.group(1).length()) + "- " + line.substring(deeper.end()));
-            else listed = fence.isEmpty() && line.startsWith("- ");
+            else listed = fence.isEmpty() && line.startsWith("- ") && !Assertion.closed(line.stripTrailing());
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -191,6 +192,7 @@ public final class DocumentReader {
 
     private static Reading prose(String uri, List<Passage> read, List<String> lines, Instant time) {
         List<Passage> passages = Motions.withResults(read);
+        Set<String> nicks = SpeakerLines.nicksIn(passages);
         List<Passage> mended =
                 Examples.kept(passages.stream()
                                 .map(SecretsInCode::withheld)
@@ -216,7 +218,7 @@ public final class DocumentReader {
                         .map(Motions::of)
                         .map(LoneConditions::of)
                         .map(Continuations::of)
-                        .map(SpeakerLines::of)
+                        .map(passage -> SpeakerLines.of(passage, nicks))
                         .map(OuterItems::withTheirNames)
                         .toList();
         List<Passage> whole = TermEntries.named(mended).stream()

@@ -64,6 +64,7 @@ public final class NumberedThings {
                 .results()
                 .filter(asked -> isANoun(asked.group(1)))
                 .anyMatch(asked -> said.stream().anyMatch(one -> one.group(1).equals(asked.group(1)))
+                        && said.stream().noneMatch(one -> one.group().equals(asked.group()))
                         && !has(text, Long.parseLong(asked.group(2))));
     }
 

@@ -2,7 +2,6 @@ package dev.darm.memory.encoding;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The options in a text that is no manual page and lays them out like one: each on a line of its own, with its explanation indented below. The sources of scdoc do so too. */
 final class OptionEntries {
@@ -10,9 +9,9 @@ final class OptionEntries {
     /** Chosen. */
     private static final int FEWEST = 3;
 
-    /** {@code -f, --flow N}, {@code max-flow=n}, {@code max_flow}. */
-    private static final Pattern OPTION = Pattern.compile(
-            "\\s*+(?:--?\\p{L}[\\w-]*+(?:[ ,=\\[].{0,50})?|\\p{Ll}[\\w.-]*+=\\S.{0,50}|\\p{Ll}++(?:[_-]\\p{Alnum}++)++)");
+    /** {@code -f, --flow N}, {@code max-flow=n}. */
+    private static final Pattern OPTION =
+            Pattern.compile("\\s*+(?:(?:-\\p{L}|--\\p{L}[\\w-]*+)(?:[ ,=\\[].{0,50})?|\\p{Ll}[\\w.-]*+=\\S.{0,50})");
 
     /** The first line of scdoc: {@code lamp(5)}. */
     private static final Pattern TITLE = Pattern.compile("[\\w.-]{1,60}\\(\\d\\w{0,6}\\)(?: \".*)?");
@@ -25,22 +24,33 @@ final class OptionEntries {
 
     private OptionEntries() {}
 
-    /** Whether {@code lines} have several. */
+    /** Whether they are most of {@code lines}: all of such a text is read as a manual page is, which does not suit notes. */
     static boolean areIn(List<String> lines) {
-        return IntStream.range(1, lines.size())
-                        .filter(at -> BlockMarks.indent(lines.get(at)) > BlockMarks.indent(lines.get(at - 1))
-                                && OPTION.matcher(lines.get(at - 1)).matches()
-                                && !lines.get(at - 1).strip().contains("  ")
-                                && PlainPassages.isProse(lines.get(at))
-                                && Character.isUpperCase(lines.get(at).strip().charAt(0)))
-                        .limit(FEWEST)
-                        .count()
-                == FEWEST;
+        int entries = 0;
+        int within = 0;
+        int at = 0;
+        while (at + 1 < lines.size()) {
+            int end = beginsOne(lines.get(at), lines.get(at + 1))
+                    ? BlockMarks.behindIndented(lines, at + 1, BlockMarks.indent(lines.get(at)))
+                    : at;
+            if (end > at) entries++;
+            within += end - at;
+            at = Math.max(end, at + 1);
+        }
+        return entries >= FEWEST && 2 * within > lines.size();
+    }
+
+    private static boolean beginsOne(String line, String next) {
+        return BlockMarks.indent(next) > BlockMarks.indent(line)
+                && OPTION.matcher(line).matches()
+                && !line.strip().contains("  ")
+                && PlainPassages.isProse(next)
+                && Character.isUpperCase(next.strip().charAt(0));
     }
 
     /** {@code lines} without the marks and comments of scdoc and with headings as plain text has them, where they begin as its sources do. */
     static List<String> withoutMarks(List<String> lines) {
-        if (lines.isEmpty() || !TITLE.matcher(lines.getFirst()).matches()) return lines;
+        if (!lines.contains("# NAME") || !TITLE.matcher(lines.getFirst()).matches()) return lines;
         return lines.stream()
                 .map(line -> line.startsWith("; ") ? "" : line)
                 .map(line -> line.replaceFirst("^# (.+)", "== $1 ==").replaceFirst("^## (.+)", "=== $1 ==="))

@@ -1,10 +1,13 @@
 package dev.darm.memory.encoding;
 
 import dev.darm.memory.claim.Passage;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lines of minutes that begin with who speaks. The name also goes before each later sentence that would lose it: "Olaf: Good. I will phone the roofer." */
 final class SpeakerLines {
@@ -38,19 +41,30 @@ final class SpeakerLines {
 
     private SpeakerLines() {}
 
-    static Passage of(Passage passage) {
+    /** The names without a capital that begin several turns in {@code passages}; one that does so once may be any label. */
+    static Set<String> nicksIn(List<Passage> passages) {
+        Set<String> seen = new HashSet<>();
+        return passages.stream()
+                .flatMap(passage -> TURN.matcher(passage.text()).results())
+                .map(turn -> turn.group("name"))
+                .filter(name -> isANick(name) && !seen.add(name) && !CommonWords.has(name) && TermEntries.names(name))
+                .collect(Collectors.toSet());
+    }
+
+    /** @param nicks those of its document */
+    static Passage of(Passage passage, Set<String> nicks) {
         String text = passage.text();
         if (text.contains("```") || ChatPassages.isMessage(passage.heading())) return passage;
         String named = TURN.matcher(text)
                 .replaceAll(turn -> Matcher.quoteReplacement(
-                        isTurn(turn.group("head"), turn.group("name"))
+                        isTurn(turn.group("head"), turn.group("name"), nicks)
                                 ? turn.group("head") + named(turn.group("name"), turn.group("said"))
                                 : turn.group()));
         return named.equals(text) || named.length() > Passage.MAX_CHARS ? passage : passage.withText(named);
     }
 
-    private static boolean isTurn(String head, String name) {
-        if (isANick(name)) return !CommonWords.has(name);
+    private static boolean isTurn(String head, String name, Set<String> nicks) {
+        if (isANick(name)) return nicks.contains(name);
         return head.indexOf(':') < head.length() - 2 || PLAIN_NAME.matcher(head).matches();
     }
 

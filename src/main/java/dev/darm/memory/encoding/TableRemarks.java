@@ -20,10 +20,14 @@ final class TableRemarks {
         if (lines.length < 3 || !BlockMarks.tableRule(lines[1])) return List.of(passage);
         List<String> heads = PassageBlocks.cells(lines[0]);
         List<Passage> all = new ArrayList<>();
+        int firstFilled = Integer.MAX_VALUE;
         for (int at = 2; at < lines.length; at++) {
             List<String> cells = PassageBlocks.cells(lines[at]);
             int column = (int) cells.stream().takeWhile(String::isEmpty).count();
             if (column == cells.size()) continue;
+            // below a filled cell an empty one may stand for the same
+            firstFilled = Math.min(firstFilled, column);
+            if (column > firstFilled) continue;
             String words = cells.get(column);
             boolean across = cells.stream().allMatch(words::equals);
             // below "Myth" or "Task", and beside an empty "Done", it is no fact by itself

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class TermEntries {
 
     /** So many different terms below one heading, with one sign behind them. Chosen. */
-    private static final int FEWEST = 2;
+    private static final int FEWEST = 3;
 
     private static final Pattern ENTRY = Pattern.compile(
             "(?<term>`[^`]{1,60}`|\\p{Lu}[\\p{L}\\p{N}'\u2019/-]{1,30}+(?: [\\p{L}\\p{N}&%'\u2019/-]{1,30}){0,3}?)(?: \\([^()]{1,60}\\))?"
@@ -37,7 +37,7 @@ final class TermEntries {
 
     /** They judge the first sentence, or say nothing of any. */
     private static final Pattern NO_TERM = Pattern.compile(
-            "(?iu)(?:[\\p{L}-]+ )?(?:yes|no|ja|nein|oui|non|notes?|nb|ps|tips?|hints?|caution|attention|remarks?|examples?|updated?|edit|answer|question|q\\d|a\\d|todo|to do"
+            "(?iu)(?:[\\p{L}-]+ )?(?:yes|no|ja|nein|oui|non|notes?|nb|ps|tips?|hints?|caution|attention|remarks?|examples?|updated?|edit|answer|misconception|rumou?r|question|q\\d|a\\d|todo|to do"
                     + "|hinweis|achtung|beispiel|remarque|nota|ejemplo)");
 
     private record Entry(String term, String sign, Folded text) {}

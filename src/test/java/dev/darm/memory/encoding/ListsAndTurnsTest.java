@@ -53,10 +53,15 @@ class ListsAndTurnsTest {
 
     @Test
     void whoSpeaksInMinutesIsNamedWhereASentenceNeedsIt() {
-        assertThat(ReadClaims.texts("a.md", "- Ines: Do we have quotes? The roof costs 9000 euros."))
-                .containsExactly("Ines: The roof costs 9000 euros.");
-        assertThat(ReadClaims.texts("a.md", "- Olaf: I like the plan. The gutter is fine. I will phone the roofer."))
-                .containsExactly("Olaf: I like the plan.", "The gutter is fine.", "Olaf: I will phone the roofer.");
+        assertThat(ReadClaims.texts("a.md", """
+                - Ines: Do we have quotes? The roof costs 9000 euros.
+                - Olaf: I like the plan. The gutter is fine. I will phone the roofer.
+                """))
+                .containsExactly(
+                        "Ines: The roof costs 9000 euros.",
+                        "Olaf: I like the plan.",
+                        "The gutter is fine.",
+                        "Olaf: I will phone the roofer.");
     }
 
     @ParameterizedTest

@@ -47,6 +47,7 @@ class LogLinesTest {
                 [19:42] * olaf has quit (gone for the night, see you)
                 [19:43] * Topic for #pots is how to glaze a bowl
                 [19:44] * ines waves
+                [19:45] * ines has been kicked from the channel by olaf
                 """;
 
         assertThat(ReadClaims.texts("2026-03-04.log", log))
@@ -54,8 +55,26 @@ class LogLinesTest {
                 .endsWith("olaf: has taken over the keys of the shed");
     }
 
+    @Test
+    void itAnswersNoQuestionAndEndsNone() {
+        String log = log("[19:%d] <%s> %s") + """
+                [19:40] <tom> who has the key of the shed?
+                [19:41] * olaf goes to get some more coffee
+                [19:42] <ines> I have had it since Monday
+                """;
+
+        assertThat(ReadClaims.placed("2026-03-04.log", log))
+                .filteredOn(claim -> claim.contains("key of the shed"))
+                .singleElement()
+                .asString()
+                .contains("since Monday");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        as soon as the wheel is fixed, can you call me?       | false
+        so is the wheel broken, can someone look?             | false
+        the wheel costs 40 euros, can you please just confirm? | false
         the wheel has stopped again - any ideas?              | true
         the wheel has stopped again, who can look at it?      | true
         the wheel has stopped again, right?                   | false

@@ -26,7 +26,7 @@ class LostStatementsTest {
     }
 
     @Test
-    void aSentenceIsAllOfItsRowInAnyColumn() {
+    void aSentenceBesideAPictureIsAllOfItsRow() {
         assertThat(claims("""
                         | Picture | Drawbacks |
                         |---|---|
@@ -36,6 +36,16 @@ class LostStatementsTest {
                 .singleElement()
                 .asString()
                 .contains("Drawbacks: The lid cannot be opened while the fan runs");
+    }
+
+    @Test
+    void butNotWhereItGoesOnWithTheRowAbove() {
+        assertThat(claims("""
+                        | Glaze | Note |
+                        |---|---|
+                        | Celadon | Stir it well. |
+                        | | The highest heat is 1240 degrees. |
+                        """)).noneMatch(claim -> claim.contains("1240") && !claim.contains("Celadon"));
     }
 
     @Test
@@ -67,23 +77,24 @@ class LostStatementsTest {
     }
 
     @Test
-    void aNickAndALabelStayWithLaterSentences() {
-        assertThat(claims("**benno**: Not sure yet. I am moving to Leeds in April.\n"))
-                .anyMatch(claim -> claim.endsWith("benno: I am moving to Leeds in April."));
+    void aNickStaysWithWhatItSaysOfItself() {
         assertThat(claims("""
-                        - **Fair (July 18th):** Met with Sid about the hall. The band is not needed.
-                        - **Flyers:** Harry has had them printed. The bill was 312 euros.
+                        **benno**: Not sure yet. I am moving to Leeds in April.
+
+                        nginx: The proxy listens on port 80. I have swept the floor.
+
+                        **benno**: The van is booked.
                         """))
-                .anyMatch(claim -> claim.endsWith("Fair: The band is not needed."))
-                .anyMatch(claim -> claim.endsWith("Flyers: The bill was 312 euros."));
+                .anyMatch(claim -> claim.endsWith("benno: I am moving to Leeds in April."))
+                .contains("I have swept the floor.");
     }
 
     @ParameterizedTest
-    @CsvSource({"Options, --%s=N", "Options, %s", "pump(5), *%s*=_n_"})
+    @CsvSource({"Options, --%s=N", "pump(5)~~# NAME, *%s*=_n_"})
     void aDefaultStaysWithItsOptionOutsideAManualPage(String title, String form) {
         String text = Stream.of("max-flow", "min-flow", "max-head")
                 .map(name -> form.formatted(name) + "\n\tSets a limit of the pump.\n\n\tDefault: 40\n")
-                .collect(Collectors.joining("\n", title + "\n\n", ""));
+                .collect(Collectors.joining("\n", title.replace('~', '\n') + "\n\n", ""));
 
         assertThat(ReadClaims.texts("pump.txt", text))
                 .noneMatch(claim -> claim.contains("*"))
