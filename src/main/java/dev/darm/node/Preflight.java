@@ -20,14 +20,14 @@ final class Preflight {
         this.config = config;
     }
 
-    /** Refuses a node that lacks a key or whose ports are taken. */
+    /** Refuses a node that lacks a key, has a damaged one, or whose ports are taken. */
     static void check(NodeConfig config) {
         Preflight preflight = new Preflight(config);
         if (config.network().encrypted()) {
             preflight.requireKey(config.authorityFile());
             preflight.requireKey(config.certificateFile());
             preflight.requireKey(config.keyFile());
-            preflight.requireInForce();
+            preflight.requireUsable();
         }
         preflight.requirePort(config.network().self().port(), "port", "darm.network.port");
         preflight.requirePort(config.network().self().httpPort(), "http-port", "darm.network.http-port");
@@ -46,9 +46,9 @@ final class Preflight {
                                     config.file().getParent()));
     }
 
-    private void requireInForce() {
+    private void requireUsable() {
         try {
-            KeyFolder.requireInForce(config.keysFolder(), config.node().name(), Instant.now());
+            KeyFolder.requireUsable(config.keysFolder(), config.node().name(), Instant.now());
         } catch (UnusableKey e) {
             if (!(e instanceof UnusableKey.Ended))
                 throw new StartFailure(ExitCode.NO_PERMISSION, String.valueOf(e.getMessage()), e);

@@ -1,5 +1,6 @@
 package dev.darm.node.keys;
 
+import dev.darm.crypto.PublicKey;
 import dev.darm.crypto.SigningKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,9 +17,10 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,16 +99,43 @@ public final class KeyFolder {
     }
 
     /**
-     * Checks that the certificate of node {@code name}, if it has one, has not ended: no other node would speak with it.
+     * Checks that other nodes would speak with node {@code name}: its key and certificate are whole and a pair, the authority has signed that, and it has not ended.
      *
-     * @throws UnusableKey with the file and the day when it has
+     * @throws UnusableKey with the file and the remedy
      */
-    public static void requireInForce(Path folder, String name, Instant now) throws UnusableKey {
+    public static void requireUsable(Path folder, String name, Instant now) throws UnusableKey {
+        Path file = folder.resolve(AUTHORITY + CERTIFICATE);
+        X509Certificate authority = Pem.certificate(file.toString(), text(file));
+        requireInForce(folder, name, certificate(folder, name, authority), now);
+    }
+
+    /** That of node {@code name}, once it and its key have been checked. */
+    private static X509Certificate certificate(Path folder, String name, X509Certificate authority) throws UnusableKey {
         Path file = folder.resolve(name + CERTIFICATE);
-        if (!Files.exists(file)) return;
-        Instant end = Pem.certificate(file.toString(), text(file)).getNotAfter().toInstant();
+        X509Certificate certificate;
+        try {
+            certificate = Pem.certificate(file.toString(), text(file));
+            requireMatch(folder.resolve(name + KEY), file, certificate);
+        } catch (UnusableKey.Damaged e) {
+            throw new UnusableKey("%s, or delete %s and %s and have them made again with `./darm keys`"
+                    .formatted(e.getMessage(), name + KEY, name + CERTIFICATE));
+        }
+        try {
+            certificate.verify(authority.getPublicKey());
+        } catch (GeneralSecurityException e) {
+            throw new UnusableKey(
+                    file + " was not signed by the authority in " + folder.resolve(AUTHORITY + CERTIFICATE)
+                            + ", or one of the two is damaged; restore it from a copy, or delete " + name(file)
+                            + " and have it made again with `./darm keys`");
+        }
+        return certificate;
+    }
+
+    private static void requireInForce(Path folder, String name, X509Certificate certificate, Instant now)
+            throws UnusableKey {
+        Instant end = certificate.getNotAfter().toInstant();
         if (end.isBefore(now))
-            throw new UnusableKey.Ended("the certificate " + file + " ended on "
+            throw new UnusableKey.Ended("the certificate " + folder.resolve(name + CERTIFICATE) + " ended on "
                     + end.toString().substring(0, 10) + ", so no other node speaks with this one; make a new one where "
                     + AUTHORITY + KEY + " is, with: ./darm keys");
     }
@@ -174,13 +203,11 @@ public final class KeyFolder {
             if (!keeps(keyFile))
                 throw new UnusableKey(keyFile + " is missing beside " + certificateFile
                         + "; restore it from a copy, or delete the certificate to have both made again");
-            X509Certificate certificate = Pem.certificate(certificateFile.toString(), text(certificateFile));
-            requireMatch(keyFile, certificateFile, certificate);
-            requireSigned(certificateFile, certificate, authority);
+            X509Certificate certificate = certificate(folder, node.name(), authority);
             boolean ends = certificate.getNotAfter().toInstant().isBefore(now.plus(RENEWED_BEFORE));
             if (!ends) return;
             if (!Files.exists(folder.resolve(AUTHORITY + KEY))) {
-                requireInForce(folder, node.name(), now);
+                requireInForce(folder, node.name(), certificate, now);
                 return;
             }
             kept.removeAll(List.of(name(certificateFile), name(keyFile)));
@@ -208,9 +235,9 @@ public final class KeyFolder {
 
     /** The public keys of the node, the present one first; a key that came in the meantime is put before the others. */
     private void nodePublic(NodeIdentity node) throws IOException {
-        dev.darm.crypto.PublicKey present = validatorKey(folder, node.name()).publicKey();
+        PublicKey present = validatorKey(folder, node.name()).publicKey();
         Path file = folder.resolve(node.name() + PUBLIC);
-        List<dev.darm.crypto.PublicKey> all = publicKeys(file);
+        List<PublicKey> all = publicKeys(file);
         if (all.contains(present)) {
             kept.add(name(file));
             return;
@@ -221,11 +248,11 @@ public final class KeyFolder {
     }
 
     /** The public keys of those of {@code names} whose files are there, the present one first. */
-    public static SortedMap<String, List<dev.darm.crypto.PublicKey>> publicKeys(Path folder, Collection<String> names)
+    public static SortedMap<String, List<PublicKey>> publicKeys(Path folder, Collection<String> names)
             throws IOException {
-        TreeMap<String, List<dev.darm.crypto.PublicKey>> keys = new TreeMap<>();
+        TreeMap<String, List<PublicKey>> keys = new TreeMap<>();
         for (String name : names) {
-            List<dev.darm.crypto.PublicKey> all = publicKeys(folder.resolve(name + PUBLIC));
+            List<PublicKey> all = publicKeys(folder.resolve(name + PUBLIC));
             if (!all.isEmpty()) keys.put(name, all);
         }
         return keys;
@@ -247,14 +274,14 @@ public final class KeyFolder {
         return names;
     }
 
-    private static List<dev.darm.crypto.PublicKey> publicKeys(Path file) throws IOException {
-        List<dev.darm.crypto.PublicKey> keys = new ArrayList<>();
+    private static List<PublicKey> publicKeys(Path file) throws IOException {
+        List<PublicKey> keys = new ArrayList<>();
         if (!Files.exists(file)) return keys;
         int number = 0;
         for (String line : text(file).lines().toList()) {
             number++;
             try {
-                keys.add(dev.darm.crypto.PublicKey.ofHex(line.strip()));
+                keys.add(PublicKey.ofHex(line.strip()));
             } catch (IllegalArgumentException e) {
                 throw new UnusableKey(
                         file + ", line " + number + ": expected a public key of 64 hexadecimal digits, found '"
@@ -272,20 +299,13 @@ public final class KeyFolder {
     }
 
     private static void requireMatch(Path keyFile, Path certificateFile, X509Certificate certificate)
-            throws UnusableKey, GeneralSecurityException {
-        PublicKey publicKey = Pki.publicKeyOf(Pem.key(keyFile.toString(), text(keyFile)));
-        if (!publicKey.equals(certificate.getPublicKey()))
+            throws UnusableKey {
+        RSAPrivateCrtKey key = Pem.key(keyFile.toString(), text(keyFile));
+        if (!(certificate.getPublicKey() instanceof RSAPublicKey open)
+                || !open.getModulus().equals(key.getModulus())
+                || !open.getPublicExponent().equals(key.getPublicExponent()))
             throw new UnusableKey(keyFile + " is not the key of " + certificateFile
                     + "; restore the key from a copy, or delete the certificate to have it made again");
-    }
-
-    private void requireSigned(Path file, X509Certificate certificate, X509Certificate authority) throws UnusableKey {
-        try {
-            certificate.verify(authority.getPublicKey());
-        } catch (GeneralSecurityException e) {
-            throw new UnusableKey(file + " was not signed by the authority in "
-                    + folder.resolve(AUTHORITY + CERTIFICATE) + "; delete it to have it made again");
-        }
     }
 
     /** Whether {@code file} is there; what is there is kept, and reported so. */
@@ -345,7 +365,7 @@ public final class KeyFolder {
             throw new UnusableKey(
                     file + " is missing; restore it from a copy, or create the missing keys with" + " `./darm keys`");
         } catch (MalformedInputException e) {
-            throw new UnusableKey(file + " is not a text file");
+            throw new UnusableKey.Damaged(file + " is not a text file");
         } catch (IOException e) {
             throw new UnusableKey(file + " cannot be read: " + e);
         }

@@ -11,6 +11,16 @@ public class UnusableKey extends IOException {
         super(message);
     }
 
+    /** A file that does not hold what it should. */
+    static final class Damaged extends UnusableKey {
+
+        private static final long serialVersionUID = 1L;
+
+        Damaged(String what) {
+            super(what + "; restore the file from a copy");
+        }
+    }
+
     /** A certificate whose time is over, by this machine's clock. */
     public static final class Ended extends UnusableKey {
 

@@ -24,10 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyFolderTest {
 
@@ -91,6 +96,42 @@ class KeyFolderTest {
         Instant end = later.plus(Duration.ofDays(10 * 365 + 1));
         assertThatThrownBy(() -> KeyFolder.createMissing(folder(), List.of(ALPHA), new SecureRandom(), end))
                 .hasMessageContaining("alpha.crt ended on 2046-");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alpha.key, 2", "alpha.key, 17", "alpha.key, 22", "alpha.crt, 2", "alpha.crt, 14", "ca.crt, 8"})
+    void aNodeIsToldWhichFileIsDamagedAndWhatToDo(String name, int line) throws IOException {
+        copyAlpha();
+        KeyFolder.requireUsable(folder(), "alpha", NOW);
+        Path file = folder().resolve(name);
+        List<String> lines = new ArrayList<>(Files.readAllLines(file));
+        lines.set(
+                line,
+                (lines.get(line).startsWith("A") ? "B" : "A") + lines.get(line).substring(1));
+        String cut = String.join("\n", lines.subList(0, line));
+
+        for (String damaged : List.of(String.join("\n", lines), cut)) {
+            Files.writeString(file, damaged);
+            assertThatThrownBy(() -> KeyFolder.requireUsable(folder(), "alpha", NOW))
+                    .isInstanceOf(UnusableKey.class)
+                    .hasMessageContaining(file.toString())
+                    .hasMessageContaining("from a copy");
+        }
+    }
+
+    @Test
+    void aKeyInTheOlderFormatWillDo() throws IOException {
+        copyAlpha();
+        Path file = folder().resolve("alpha.key");
+        byte[] bare = PrivateKeyInfo.getInstance(
+                        Pem.key("key", Files.readString(file)).getEncoded())
+                .getPrivateKey()
+                .getOctets();
+        try (PemWriter out = new PemWriter(Files.newBufferedWriter(file))) {
+            out.writeObject(new PemObject("RSA PRIVATE KEY", bare));
+        }
+
+        assertThatCode(() -> KeyFolder.requireUsable(folder(), "alpha", NOW)).doesNotThrowAnyException();
     }
 
     @Test
