@@ -276,6 +276,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 ground.rules().by(world.workers()),
                 settings,
                 world.random("ledger.nonce"));
+        world.clock().hasBeen(chain.tip().time());
         rememberCommitted();
         votes.recordsAbove(chain.height()).forEach(core::recall);
         votes.accusations().forEach(core::recall);
@@ -486,6 +487,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 }
                 case LedgerEntry.Commit(CommittedBlock block) -> {
                     chain.append(block);
+                    world.clock().hasBeen(chain.tip().time());
                     blockSyncs++;
                     committed = true;
                 }

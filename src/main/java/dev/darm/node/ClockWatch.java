@@ -75,7 +75,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private final Runnable eachSecond;
     private final World world;
     private final SteadyClock clock;
-    private final Clocks clocks = new Clocks();
+    private final Clocks clocks;
     private final ActorRef<Reads> heard;
     private final SortedMap<String, Reading> readings = new TreeMap<>();
     private final PeerGroup<Command> peers;
@@ -106,6 +106,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             Runnable eachSecond) {
         super(context);
         this.witnesses = Math.min(WITNESSES, nodes / 2 + 1);
+        this.clocks = new Clocks(nodes);
         this.timers = timers;
         this.node = node;
         this.eachSecond = eachSecond;
@@ -202,7 +203,8 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
         asked.clear();
         Instant now = clock.now();
         readings.put(node, new Reading(Duration.between(now, clock.machine()), Duration.ZERO));
-        Optional<Duration> offset = clocks.judge(readings.values(), now, world.elapsed());
+        Optional<Duration> offset = clocks.judge(readings.values(), now, clock.past(), world.elapsed());
+        clock.bePatient(clocks.isPatient());
         if (offset.isEmpty() && !clock.isDisputed())
             getContext()
                     .getLog()

@@ -14,6 +14,9 @@ import java.util.Optional;
  * wrong, goes by the others. When more than half of the <em>machines</em> read another time, all have been set: they may have
  * started without a clock and heard from a time server since, or been set wrong together, and right again soon. That is
  * believed after {@link #PATIENCE}, or a hundredth of the difference where that is longer.
+ *
+ * <p>All this counts the nodes that answer. But it takes more than half of the deployment to set a node back behind what it knows to have happened: two machines
+ * that lost their power together are behind alike, and may be the first that it meets.
  */
 public final class Clocks {
 
@@ -27,23 +30,35 @@ public final class Clocks {
 
     private static final int PATIENT = 100;
 
+    private final int nodes;
     private Deadline patience = Deadline.NEVER;
+    private boolean patient;
+
+    /** @param nodes how many the deployment has */
+    public Clocks(int nodes) {
+        this.nodes = nodes;
+    }
 
     /**
      * By how much this node's steady clock is to be set; empty when no time has a majority.
      *
      * @param readings of all nodes that answered, this one included
      * @param now this node's steady clock
+     * @param past the latest time that this node knows to have been
      * @param elapsed a clock that is never set ({@link World#elapsed})
      */
-    public Optional<Duration> judge(Collection<Reading> readings, Instant now, Instant elapsed) {
+    public Optional<Duration> judge(Collection<Reading> readings, Instant now, Instant past, Instant elapsed) {
+        // a node whose own clock is behind its past may still go forward, or stay
+        Duration furthestBack =
+                Duration.between(now, past.isBefore(now) ? past : now).minus(SteadyClock.HARMLESS);
         Optional<Duration> machine = majority(
-                        readings.stream().map(Reading::machine).toList())
+                        readings.stream().map(Reading::machine).toList(), furthestBack)
                 // machines without a time may agree with each other, but not take it from one that has it
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST) || !now.isAfter(EARLIEST));
         Optional<Duration> steady = majority(
-                        readings.stream().map(Reading::steady).toList())
+                        readings.stream().map(Reading::steady).toList(), furthestBack)
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
+        patient = false;
         if (machine.isEmpty() || steady.isEmpty()) return steady.or(() -> machine);
         Duration jump = machine.get().minus(steady.get()).abs();
         if (!SteadyClock.isJump(jump)) {
@@ -54,13 +69,25 @@ public final class Clocks {
             Duration longer = jump.dividedBy(PATIENT);
             patience = Deadline.after(elapsed, longer.compareTo(PATIENCE) > 0 ? longer : PATIENCE);
         }
-        return patience.isOver(elapsed) ? machine : steady;
+        patient = !patience.isOver(elapsed);
+        return patient ? steady : machine;
     }
 
-    /** The middle of more than half of {@code offsets} that are no jump apart. */
-    private static Optional<Duration> majority(List<Duration> offsets) {
+    /** Whether, when it judged last, most machines read another time than the nodes go by, and that was not believed yet. */
+    public boolean isPatient() {
+        return patient;
+    }
+
+    /** The offset of more than half of {@code offsets}; further back than {@code furthestBack}, of more than half of the deployment. */
+    private Optional<Duration> majority(List<Duration> offsets, Duration furthestBack) {
+        return middle(offsets, offsets.size() / 2 + 1)
+                .filter(offset -> offset.compareTo(furthestBack) >= 0
+                        || middle(offsets, nodes / 2 + 1).isPresent());
+    }
+
+    /** The middle of {@code needed} of the {@code offsets} that are no jump apart. */
+    private static Optional<Duration> middle(List<Duration> offsets, int needed) {
         List<Duration> sorted = offsets.stream().sorted().toList();
-        int needed = sorted.size() / 2 + 1;
         for (int first = 0; first + needed <= sorted.size(); first++) {
             int last = first + needed - 1;
             if (!SteadyClock.isJump(sorted.get(last).minus(sorted.get(first))))

@@ -19,7 +19,7 @@ public final class SteadyClock {
     public static final Duration JUMP = Duration.ofSeconds(2);
 
     /** Nobody need be told of a machine whose clock is off by no more. */
-    private static final Duration HARMLESS = Duration.ofMinutes(1);
+    static final Duration HARMLESS = Duration.ofMinutes(1);
 
     private final Supplier<Instant> machine;
     private final LongSupplier nanoTime;
@@ -32,6 +32,8 @@ public final class SteadyClock {
     private boolean agreed;
     private boolean doubted;
     private boolean disputed;
+    private boolean patient;
+    private Instant past = Instant.EPOCH;
 
     /** A clock that begins with what {@code machine} reads; {@code nanoTime} is the machine's monotonic clock. */
     public SteadyClock(Supplier<Instant> machine, LongSupplier nanoTime) {
@@ -119,17 +121,37 @@ public final class SteadyClock {
         return disputed;
     }
 
+    /** Says whether most machines read another time than the nodes, which these do not believe yet. */
+    public synchronized void bePatient(boolean waits) {
+        patient = waits;
+    }
+
+    /** Tells of a {@code time} that has been, such as that of a block. */
+    public synchronized void hasBeen(Instant time) {
+        if (time.isAfter(past)) past = time;
+    }
+
+    /** The latest of these; 1970 without any. */
+    public synchronized Instant past() {
+        return past;
+    }
+
     /** The fault that an operator should set right, in words; empty while the machine's clock tells the time that the nodes go by. */
     public synchronized Optional<String> trouble() {
         Instant now = now();
         Instant read = machine();
         if (disputed)
             return Optional.of(
-                    "the clocks of the nodes tell different times, and none has a majority; this node goes by %s: set them right"
+                    "the clocks of the nodes tell different times, and none has a majority; this node goes by %s, and claims may not be agreed on: set them right"
                             .formatted(now.truncatedTo(ChronoUnit.SECONDS)));
         if (Duration.between(now, read).abs().compareTo(HARMLESS) <= 0) return Optional.empty();
-        return Optional.of("the clock of its machine reads %s, and the node goes by %s: give the machine a time server"
-                .formatted(read.truncatedTo(ChronoUnit.SECONDS), now.truncatedTo(ChronoUnit.SECONDS)));
+        return Optional.of("the clock of its machine reads %s, and the node goes by %s: %s"
+                .formatted(
+                        read.truncatedTo(ChronoUnit.SECONDS),
+                        now.truncatedTo(ChronoUnit.SECONDS),
+                        patient
+                                ? "most machines were set, which the nodes believe after ten minutes or more, or when all start anew"
+                                : "give the machine a time server"));
     }
 
     static boolean isJump(Duration difference) {

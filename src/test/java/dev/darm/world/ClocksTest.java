@@ -15,10 +15,10 @@ class ClocksTest {
     private static final Duration YEAR = Duration.ofDays(400);
     private static final Reading RIGHT = new Reading(Duration.ZERO, Duration.ZERO);
 
-    private final Clocks clocks = new Clocks();
+    private final Clocks clocks = new Clocks(4);
 
     private Optional<Duration> after(Duration elapsed, Reading... readings) {
-        return clocks.judge(List.of(readings), NOW, Instant.EPOCH.plus(elapsed));
+        return clocks.judge(List.of(readings), NOW, Instant.EPOCH, Instant.EPOCH.plus(elapsed));
     }
 
     @Test
@@ -35,6 +35,22 @@ class ClocksTest {
         Reading unset = new Reading(back, back);
 
         assertThat(after(Duration.ZERO, RIGHT, unset, unset)).isEmpty();
+    }
+
+    @Test
+    void itTakesMostOfTheDeploymentToSetANodeBackBehindItsPast() {
+        Duration back = Duration.ofHours(-3);
+        Reading behind = new Reading(back, back);
+        Instant lately = NOW.minusSeconds(100);
+
+        assertThat(clocks.judge(List.of(RIGHT, behind, behind), NOW, lately, Instant.EPOCH))
+                .isEmpty();
+        assertThat(clocks.judge(List.of(RIGHT, behind, behind, behind), NOW, lately, Instant.EPOCH))
+                .contains(back);
+        assertThat(clocks.judge(List.of(RIGHT, behind, behind), NOW, lately.plus(back), Instant.EPOCH))
+                .contains(back);
+        assertThat(clocks.judge(List.of(RIGHT, RIGHT), NOW, NOW.plus(YEAR), Instant.EPOCH))
+                .contains(Duration.ZERO);
     }
 
     @Test
@@ -68,8 +84,9 @@ class ClocksTest {
         Duration years = Duration.between(Instant.EPOCH, NOW);
         Reading set = new Reading(years, Duration.ZERO);
 
-        assertThat(clocks.judge(List.of(set, set, set), Instant.EPOCH, Instant.EPOCH))
+        assertThat(clocks.judge(List.of(set, set, set), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH))
                 .contains(years);
-        assertThat(clocks.judge(List.of(RIGHT), Instant.EPOCH, Instant.EPOCH)).contains(Duration.ZERO);
+        assertThat(clocks.judge(List.of(RIGHT), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH))
+                .contains(Duration.ZERO);
     }
 }

@@ -350,6 +350,22 @@ class ComingBackSimTest {
         });
     }
 
+    @Test
+    void twoMachinesThatStartBehindDoNotTakeANodeBackBeforeItsLastBlock() {
+        FourNodes.run(fleet -> {
+            tell(fleet, "n3", "Alder plays the oboe.");
+            pass(fleet, 20);
+            fleet.nodes().forEach(SimulatedNode::crash);
+            for (String node : List.of("n1", "n2"))
+                fleet.node(node).time().jump(-Duration.ofHours(3).toNanos());
+
+            for (String node : List.of("n1", "n2", "n3")) start(fleet, node);
+            pass(fleet, 70);
+
+            assertThat(clock(fleet, "n3")).contains("none has a majority");
+        });
+    }
+
     private static @Nullable String clock(Fleet fleet, String node) {
         return PortCalls.of(fleet, fleet.node(node), GatewayPort::status).clock();
     }
