@@ -21,6 +21,8 @@ record Arrival(String node, Stage stage, long height, String note) {
         JOINING("joining the cluster"),
         CATCHING_UP("catching up"),
         READY("ready"),
+        /** It had not answered when the time to wait was up. */
+        SILENT("not answering (its process is suspended, or its machine overloaded)"),
         /** It ended and is started again. */
         DOWN("down"),
         /** No start has mended it, or can. */

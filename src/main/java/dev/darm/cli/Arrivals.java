@@ -28,6 +28,9 @@ final class Arrivals {
     private static final long POLL_MILLIS = 400;
     private static final long LINE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(8);
 
+    /** So long a node has to answer when the time is up. */
+    static final long LAST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     /** Usually the first node listens after a few seconds. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(40);
 
@@ -61,9 +64,10 @@ final class Arrivals {
      * @throws Failure saying what keeps which node; the nodes go on
      */
     void await(long mostNanos) throws InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
             while (true) {
-                List<Arrival> now = look(threads);
+                List<Arrival> now = look(threads, mostNanos);
                 if (now.stream().allMatch(node -> node.stage() == Stage.READY)) {
                     clear();
                     return;
@@ -73,10 +77,13 @@ final class Arrivals {
                 check(now, mostNanos);
                 Thread.sleep(POLL_MILLIS);
             }
+        } finally {
+            // a node that hangs is not waited for
+            threads.shutdownNow();
         }
     }
 
-    private List<Arrival> look(ExecutorService threads) throws InterruptedException {
+    private List<Arrival> look(ExecutorService threads, long mostNanos) throws InterruptedException {
         List<NodeProcess> processes = deployment.processes();
         List<String> addresses = deployment.addresses();
         List<Future<Arrival>> asked = new ArrayList<>();
@@ -86,14 +93,19 @@ final class Arrivals {
             asked.add(threads.submit(() -> Arrival.of(process, address, api())));
         }
         List<Arrival> found = new ArrayList<>();
+        long since = System.nanoTime();
         for (Future<Arrival> one : asked) {
-            while (!one.isDone()) {
+            while (!one.isDone()
+                    && (System.nanoTime() - began < mostNanos || System.nanoTime() - since < LAST_LOOK_NANOS)) {
                 // a node on a slow machine takes its time to answer
                 Thread.sleep(POLL_MILLIS / 4);
                 if (!before.isEmpty()) tell(before);
             }
             try {
-                found.add(one.get());
+                found.add(
+                        one.isDone()
+                                ? one.get()
+                                : new Arrival(processes.get(found.size()).name(), Stage.SILENT, 0, ""));
             } catch (ExecutionException e) {
                 throw new IllegalStateException(e.getCause());
             }

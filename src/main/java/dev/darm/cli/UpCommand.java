@@ -97,10 +97,15 @@ final class UpCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         for (NodeProcess process : deployment.processes()) if (start(process, out)) started.add(process);
         if (deployment.encoder().isPresent()) startEncoder(deployment.encoder().get(), started, out);
-        endNaps(deployment, out);
+        Arrivals arrivals = new Arrivals(deployment, out);
+        long mostNanos = timeout == null ? Long.MAX_VALUE : timeout.nanos();
+        endNaps(
+                deployment,
+                Duration.ofNanos(Math.clamp(mostNanos, Arrivals.LAST_LOOK_NANOS, NodeApi.LOOK.toNanos())),
+                out);
         out.flush();
         try {
-            awaitAll(deployment, out);
+            awaitAll(deployment, arrivals, mostNanos, out);
         } catch (Failure e) {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
             throw e;
@@ -127,9 +132,8 @@ final class UpCommand implements Callable<Integer> {
         return ExitCode.OK.code();
     }
 
-    private void awaitAll(Deployment deployment, PrintWriter out) throws InterruptedException {
-        Arrivals arrivals = new Arrivals(deployment, out);
-        long mostNanos = timeout == null ? Long.MAX_VALUE : timeout.nanos();
+    private void awaitAll(Deployment deployment, Arrivals arrivals, long mostNanos, PrintWriter out)
+            throws InterruptedException {
         arrivals.await(mostNanos);
         if (deployment.encoder().isEmpty()) return;
         try (var _ = CommandSilence.waitingFor("the encoder")) {
@@ -215,12 +219,12 @@ final class UpCommand implements Callable<Integer> {
     }
 
     /** Wakes nodes that sleep in a process that runs. */
-    private static void endNaps(Deployment deployment, PrintWriter out) {
+    private static void endNaps(Deployment deployment, Duration patience, PrintWriter out) {
         Target target = new Target();
         target.folder = deployment.folder();
         NodeApi all = target.api();
         for (String address : deployment.addresses()) {
-            if (!all.isOk(address, "/nap")) continue;
+            if (all.look(address, "/nap", patience).status() != 200) continue;
             target.api(address).post("/wake", NodeApi.JSON.createObjectNode(), Duration.ofSeconds(10));
             out.println("The node at " + address + " slept, and starts.");
         }

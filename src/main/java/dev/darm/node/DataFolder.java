@@ -70,8 +70,8 @@ public final class DataFolder {
         if (found.isEmpty())
             throw new StartFailure(
                     ExitCode.DATA,
-                    "%s is empty, so it is damaged; if the folder is this node's, write these lines into it: %s"
-                            .formatted(file, String.join(", ", expected)));
+                    "%s is empty, so it is damaged; if the folder is this node's, write these lines into it:%n%s"
+                            .formatted(file, String.join("\n", expected)));
         boolean version = found.getFirst().equals(expected.getFirst());
         throw new StartFailure(
                 version ? ExitCode.CONFIG : ExitCode.DATA,

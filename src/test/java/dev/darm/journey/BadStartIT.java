@@ -113,6 +113,20 @@ class BadStartIT {
     }
 
     @Test
+    void aNodeThatIsSuspendedIsNotSaidToStart() throws Exception {
+        try (LocalCluster frozen = LocalCluster.write(temp.resolve("frozen"), 1, "")) {
+            LocalCluster.ok(frozen.up());
+            String pid = String.valueOf(frozen.process(0).orElseThrow().pid());
+            new ProcessBuilder("sh", "-c", "kill -STOP " + pid).start().waitFor();
+            try {
+                assertRefused(frozen.up("--timeout", "1s"), 69, "node-1 is not answering");
+            } finally {
+                new ProcessBuilder("sh", "-c", "kill -CONT " + pid).start().waitFor();
+            }
+        }
+    }
+
+    @Test
     void aMissingKeyIsNamedWithTheCommandThatMakesIt() throws Exception {
         Path key = cluster.folder.resolveSibling("data").resolve("keys/node-1.validator");
         Path hidden = Files.move(key, key.resolveSibling("hidden"));

@@ -44,7 +44,7 @@ public final class NodeApi {
     public static final String CONFLICTS = "/darm/conflicts";
 
     /** For a node that is starting on a slow machine. */
-    private static final Duration LOOK = Duration.ofSeconds(15);
+    public static final Duration LOOK = Duration.ofSeconds(15);
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(8);
 
