@@ -21,6 +21,7 @@ final class DidYouMean {
             Map.entry("add", "ingest"),
             Map.entry("import", "ingest"),
             Map.entry("feed", "ingest"),
+            Map.entry("remember", "ingest -"),
             Map.entry("watch", "ingest --watch"),
             Map.entry("delete", "forget"),
             Map.entry("remove", "withdraw"),

@@ -28,6 +28,7 @@ class UsageTest {
         "ask x --jsn, --json",
         "chain shwo, show",
         "stop, down",
+        "remember this, ingest -",
         "search boiler, recall",
         "backup, chain backup"
     })

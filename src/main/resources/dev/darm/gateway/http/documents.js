@@ -144,6 +144,7 @@ let draft = BLANK;
 /** The form for notes; `put` tells whether it took one. */
 function noteForm(put) {
   const what = h("span");
+  const hint = h("p", { class: "dim small" }, "If it came from a file, correct that too: the next change of the file takes the place of this text.");
   const text = h("textarea", { required: true, placeholder: "One thing a line: The spare key is in the blue mug." });
   const name = h("input", { autocomplete: "off", placeholder: "the day and the time" });
   const button = h("button");
@@ -155,7 +156,7 @@ function noteForm(put) {
     text.rows = draft.corrects ? 12 : 4;
     what.textContent = draft.corrects ? "Correct the text" : "Write a note";
     button.textContent = draft.corrects ? "Save" : "Put in";
-    cancel.hidden = !draft.corrects;
+    cancel.hidden = hint.hidden = !draft.corrects;
   };
   show(draft);
   const form = h("form", { class: "note", oninput: () => { draft = { ...draft, text: text.value, uri: name.value }; }, onsubmit: async event => {
@@ -165,7 +166,7 @@ function noteForm(put) {
     const uri = name.value.trim() || `notes/${new Date().toLocaleString("sv").replaceAll(":", ".")}.txt`;
     if (await put(uri, text.value, draft.corrects)) show(BLANK);
     button.disabled = false;
-  } }, h("label", {}, what, text), h("label", {}, "Its name", name), h("div", { class: "actions" }, button, cancel));
+  } }, h("label", {}, what, text), h("label", {}, "Its name", name), hint, h("div", { class: "actions" }, button, cancel));
   if (draft.corrects) requestAnimationFrame(() => {
     text.focus();
     // at the end of the line that somebody looked at
