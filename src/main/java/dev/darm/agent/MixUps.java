@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Relatives;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.encoding.Texts;
@@ -62,6 +63,9 @@ final class MixUps {
     private static final Pattern HOST = Pattern.compile(
             "(?<![\\w.@-])[a-z][\\w-]*+\\.([a-z][\\w-]*+\\.(?:com|org|net|lan|local|home|[a-z]{2}))(?![\\w-]|\\.\\w)");
 
+    private static final Pattern OF_A_KIND =
+            Pattern.compile("\\b(?:the|my|our) (?<which>\\p{Ll}++) (?<thing>\\p{Ll}++)");
+
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
 
@@ -88,6 +92,7 @@ final class MixUps {
                 || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
+                || isOfTheThingOfItsNote(candidate)
                 || Reversal.is(question, text);
     }
 
@@ -203,11 +208,25 @@ final class MixUps {
         return false;
     }
 
-    /** "She" or "Ivo" in a paragraph on Ivo Brandt is not Ivo Kessler. */
-    private boolean isOfANamesake(Candidate candidate) {
-        List<MatchResult> names = FULL_NAME.matcher(question).results().toList();
-        if (names.size() != 1) return false;
-        String paragraph = String.join(
+    /** "The insurance renews in March", in a note with the title "Car", does not say when the pet insurance does. */
+    private boolean isOfTheThingOfItsNote(Candidate candidate) {
+        Matcher kind = OF_A_KIND.matcher(question);
+        String text = candidate.claim().text();
+        String place = candidate.heading() + ": ";
+        List<String> said = words(text.startsWith(place) ? text.substring(place.length()) : text);
+        List<String> title = Terms.english(candidate.heading());
+        if (!kind.find()
+                || Collections.indexOfSubList(said, List.of("the", kind.group("thing"))) != 0
+                || title.size() != 1
+                || Revision.KINDS_OF_NOTES.containsAll(title)
+                || Terms.english(question).containsAll(title)) return false;
+        List<String> which = Terms.informative(kind.group("which"), Language.ENGLISH);
+        return !which.isEmpty() && Collections.disjoint(which, Terms.english(paragraphOf(candidate)));
+    }
+
+    /** The candidates of its passage, each below its headings. */
+    private String paragraphOf(Candidate candidate) {
+        return String.join(
                 "\n",
                 candidates.stream()
                         .filter(one -> one.sources()
@@ -216,6 +235,13 @@ final class MixUps {
                                 .equals(candidate.sources().getFirst().passage()))
                         .map(one -> one.heading() + "\n" + one.claim().text())
                         .toList());
+    }
+
+    /** "She" or "Ivo" in a paragraph on Ivo Brandt is not Ivo Kessler. */
+    private boolean isOfANamesake(Candidate candidate) {
+        List<MatchResult> names = FULL_NAME.matcher(question).results().toList();
+        if (names.size() != 1) return false;
+        String paragraph = paragraphOf(candidate);
         MatchResult name = names.getFirst();
         return !paragraph.contains(name.group(2))
                 && Pattern.compile("\\b" + name.group(1) + " \\p{Lu}\\p{Ll}")

@@ -54,9 +54,33 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
         Outcome plain = judge.apply(found);
         if (asksForThePast(question)) return plain;
         return switch (plain) {
-            case Supported answer -> updated(answer);
+            case Supported answer -> ofADocument(updated(answer));
             case Unsupported none -> undivided(none).orElse(none);
         };
+    }
+
+    /** A document that stands beside an agent's word, and has all words of the question, goes first: that the two contradict each other is not always seen. */
+    private Supported ofADocument(Supported answer) {
+        Candidate word = answer.candidate();
+        if (!word.told() || answer.before().isPresent() || !answer.otherwise().isEmpty()) return answer;
+        List<String> asked = found.question(question).terms();
+        return answer.also().stream()
+                .filter(one -> !one.told()
+                        && !one.postdated()
+                        && !Ranker.rejected(one)
+                        && one.terms().containsAll(asked))
+                .findFirst()
+                .map(written -> new Supported(
+                        written,
+                        answer.support(),
+                        written.confidence() * answer.support(),
+                        Optional.empty(),
+                        answer.also().stream()
+                                .map(one -> one.equals(written) ? word : one)
+                                .toList(),
+                        List.of(),
+                        answer.disagreement()))
+                .orElse(answer);
     }
 
     /** A word and its update share the probability that either has alone. */
@@ -75,16 +99,18 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
         Candidate old = answer.candidate();
         Optional<Candidate> latest = updates.latest(old);
         Candidate now = latest.orElse(old);
+        List<Dissent> otherwise = latest.isPresent() ? List.of() : answer.otherwise();
         return new Supported(
                 now,
                 answer.support(),
                 now.confidence() * answer.support(),
                 latest.isPresent() ? Optional.of(old) : answer.before(),
                 Stream.concat(updates.possible(now).stream(), answer.also().stream())
-                        .filter(one -> !one.equals(now))
+                        .filter(one -> !one.equals(now)
+                                && otherwise.stream().map(Dissent::candidate).noneMatch(one::equals))
                         .distinct()
                         .toList(),
-                latest.isPresent() ? List.of() : answer.otherwise(),
+                otherwise,
                 answer.disagreement());
     }
 }

@@ -49,6 +49,19 @@ class NearMissesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        Car       | When does the pet insurance renew? | true
+        Car       | When does the car insurance renew? | false
+        Car       | When does the insurance renew?     | false
+        Insurance | When does the car insurance renew? | false
+        Notes     | When does the car insurance renew? | false
+        """)
+    void theThingOfANoteIsThatOfItsTitle(String title, String question, boolean mixedUp) throws IOException {
+        assertThat(isMixedUp(question, "# " + title + "\n\nThe insurance renews on 2 March."))
+                .isEqualTo(mixedUp);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         How many members do we have?   | We now have 40 members.               | Membership has grown to 65 members.       | true
         How many members do we have?   | We now have 40 members.               | Youth membership has grown to 12 members. | false
         How much is the rent?          | The rent is 840 euros a month, in advance. | The rent was raised to 895 euros.    | true

@@ -2,6 +2,7 @@ package dev.darm.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.darm.cli.encoder.Sentences;
 import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.util.Optional;
@@ -59,6 +60,21 @@ class WordsAgainstWordsTest {
         assertThat(Find.of(question, (Found.Context) agent.memory.look(question), 5))
                 .hasSize(2)
                 .allMatch(find -> find.against().isPresent());
+    }
+
+    @Test
+    void aDocumentGoesBeforeAWordThatDiffersInSeveralPlaces() throws IOException {
+        agent.close();
+        agent = new AgentWithNotes(Optional.of(new Sentences()));
+        agent.learn(
+                "house.md",
+                "# House\n\nThe spare key is with Mr Young at number 5.\n\nBeans are sown in May.\n\nThe boiler was serviced in June.");
+        tell("mallory", "The spare key is with Mrs Adams at number 9.");
+
+        Answer answer = agent.ask("Where is the spare key?");
+
+        assertThat(answer.text()).contains("Mr Young");
+        assertThat(answer.toString()).contains("Mrs Adams");
     }
 
     @Test
