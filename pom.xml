@@ -26,64 +26,64 @@
     <akka.http.version>10.5.3</akka.http.version>
     <akka.management.version>1.4.0</akka.management.version>
     <akka.cassandra.version>1.1.1</akka.cassandra.version>
-    <aeron.version>1.40.0</aeron.version>
-    <agrona.version>1.17.1</agrona.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
-    <kryo.version>5.6.2</kryo.version>
-    <jackson.version>2.18.3</jackson.version>
-    <mcp.version>2.2.0</mcp.version>
+    <aeron.version>1.54.4</aeron.version>
+    <agrona.version>2.7.2</agrona.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
+    <kryo.version>5.7.1</kryo.version>
+    <jackson.version>2.23.1</jackson.version>
+    <mcp.version>2.2.1</mcp.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <netty.version>4.2.17.Final</netty.version>
-    <evalex.version>3.5.0</evalex.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <evalex.version>3.6.2</evalex.version>
     <jgrapht.version>1.5.3</jgrapht.version>
     <jvector.version>4.0.2</jvector.version>
     <commons-math.version>3.6.1</commons-math.version>
     <uplot.version>1.6.30</uplot.version>
     <reactor.version>3.9.1</reactor.version>
-    <lucene.version>10.2.2</lucene.version>
-    <bouncycastle.version>1.81</bouncycastle.version>
+    <lucene.version>10.6.1</lucene.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <!-- tags of tests to leave out, such as -Dwithout=long,process; the profile `thorough` leaves out none, and tries more of each kind -->
     <without>thorough</without>
     <thorough>false</thorough>
     <!-- the program with its libraries; the launcher has it packed beside the one that runs -->
     <darm.packed>${project.build.directory}/darm.jar</darm.packed>
-    <conscrypt.version>2.9.0</conscrypt.version>
-    <micrometer.version>1.17.3</micrometer.version>
-    <prometheus.version>1.7.0</prometheus.version>
+    <conscrypt.version>2.10.0</conscrypt.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
-    <onnxruntime.version>1.28.0</onnxruntime.version>
+    <onnxruntime.version>1.32.0</onnxruntime.version>
     <llama.version>4.2.0</llama.version>
-    <djl.version>0.40.0</djl.version>
-    <minilm.version>1.19.0-beta29</minilm.version>
+    <djl.version>0.42.0</djl.version>
+    <minilm.version>1.20.0-beta30</minilm.version>
     <e5.version>1.20.0-beta30</e5.version>
-    <jsoup.version>1.22.2</jsoup.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <jsoup.version>1.24.1</jsoup.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <pdfbox.version>3.0.8</pdfbox.version>
-    <mime4j.version>0.8.15</mime4j.version>
-    <jgit.version>7.8.0.202609011348-r</jgit.version>
+    <mime4j.version>0.8.16</mime4j.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <vinnie.version>2.0.2</vinnie.version>
     <rtfparserkit.version>1.16.0</rtfparserkit.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <progressbar.version>0.10.2</progressbar.version>
     <solarpositioning.version>2.0.9</solarpositioning.version>
     <j2mod.version>3.3.0</j2mod.version>
     <snmp4j.version>3.13.2</snmp4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <errorprone.version>2.48.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <junit.version>5.13.4</junit.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <jqwik.version>1.9.3</jqwik.version>
     <lib-recur.version>0.17.1</lib-recur.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <commons-pool.version>2.13.1</commons-pool.version>
-    <rxjava.version>3.1.9</rxjava.version>
-    <mockito.version>5.20.0</mockito.version>
-    <h2.version>2.4.240</h2.version>
+    <rxjava.version>3.1.12</rxjava.version>
+    <mockito.version>5.25.0</mockito.version>
+    <h2.version>2.6.260</h2.version>
     <mason.version>14.0</mason.version>
 
     <!-- What Akka, Aeron and Lucene need on JDK 25; the jar's manifest says the same for `java -jar`. -->
@@ -259,14 +259,15 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
                 <requireReleaseDeps><message>Only released dependencies, so that a build can be repeated.</message></requireReleaseDeps>
               </rules>
             </configuration>
@@ -274,21 +275,10 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,)</version></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- before the next, which goes on with its jar in the same phase -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -394,10 +384,11 @@
                     <attribute name="Implementation-Version" value="${project.version}"/>
                   </manifest>
                 </jar>
-                <!-- the same for Apache Pekko; Maven itself may run on a JDK that is too old for the class that renames -->
-                <exec executable="bash" dir="${project.basedir}" failonerror="true">
-                  <arg value="-c"/>
-                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -cp &quot;$0/classes&quot; dev.darm.cli.sim.PekkoNames &quot;$0&quot;"/>
+                <!-- the same for Apache Pekko -->
+                <exec executable="${java.home}/bin/java" dir="${project.basedir}" failonerror="true">
+                  <arg value="-cp"/>
+                  <arg value="${project.build.outputDirectory}"/>
+                  <arg value="dev.darm.cli.sim.PekkoNames"/>
                   <arg value="${project.build.directory}"/>
                 </exec>
               </target>
@@ -410,9 +401,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <exec executable="bash" dir="${project.basedir}" failonerror="true">
-                  <arg value="-c"/>
-                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -XX:TieredStopAtLevel=1 scripts/NewerClasses.java &quot;$0&quot; &quot;$1&quot;"/>
+                <exec executable="${java.home}/bin/java" dir="${project.basedir}" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 scripts/NewerClasses.java"/>
                   <arg value="${info.picocli:picocli:jar}"/>
                   <arg value="${project.build.directory}/picocli.jar"/>
                 </exec>
@@ -426,9 +416,8 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target>
-                <exec executable="bash" dir="${project.basedir}" failonerror="true">
-                  <arg value="-c"/>
-                  <arg value=". scripts/jdk.sh &amp;&amp; &quot;$(find_jdk)/bin/java&quot; -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m scripts/LeanClasses.java &quot;$0&quot;"/>
+                <exec executable="${java.home}/bin/java" dir="${project.basedir}" failonerror="true">
+                  <arg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m scripts/LeanClasses.java"/>
                   <arg value="${darm.packed}"/>
                 </exec>
               </target>
@@ -452,12 +441,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
           <parameters>true</parameters>
@@ -474,7 +463,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- one compiler, as nodes have: few tests have a hot spot, and the second takes the processor of the other JVM -->
           <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC ${jvm.pages} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${jvm.opens}</argLine>
@@ -523,7 +512,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- one compiler, as nodes have: these tests mostly wait, and the second would take the time of the nodes -->
           <argLine>-Xmx${surefire.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${jvm.opens}</argLine>
@@ -550,7 +539,7 @@
         <!-- the worked examples are compiled and run like tests of our own, so that they stay right -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>examples</id>
@@ -569,7 +558,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <executions>
           <execution>
             <!-- the simulator's agent, a jar of its own before the tests run: ./darm sim and the tests start it, a node never -->
@@ -594,7 +583,7 @@
         <!-- the sentence encoder's model and what runs it, in a folder beside the jar, which a node opens only for a model of its own -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>encoder</id>
@@ -611,7 +600,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <id>simulator</id>
@@ -630,6 +619,23 @@
               <file>${project.build.directory}/darm-sim-pekko.jar</file>
               <pomFile>${project.build.directory}/simulator/pom-pekko.xml</pomFile>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <java>
+            <!-- takes unused imports out, too -->
+            <palantirJavaFormat><version>2.103.0</version><style>PALANTIR</style></palantirJavaFormat>
+          </java>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals><goal>check</goal></goals>
           </execution>
         </executions>
       </plugin>
@@ -690,32 +696,6 @@
         <without>none</without>
         <thorough>true</thorough>
       </properties>
-    </profile>
-    <profile>
-      <!-- The formatter reads Java 25 with the compiler of the JVM that runs Maven, so it runs where Maven runs on 25: in ./darm and in CI. -->
-      <id>format</id>
-      <activation><jdk>[25,)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.0.0</version>
-            <configuration>
-              <java>
-                <!-- takes unused imports out, too -->
-                <palantirJavaFormat><version>2.80.0</version><style>PALANTIR</style></palantirJavaFormat>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals><goal>check</goal></goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

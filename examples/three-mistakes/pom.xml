@@ -28,10 +28,10 @@
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-serialization-jackson_2.13</artifactId><version>${akka.version}</version></dependency>
     <!-- the tests' -->
     <dependency><groupId>dev.darm</groupId><artifactId>darm-sim</artifactId><version>${simulator.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.13.4</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     <!-- named here, or a library that brings version 1 would leave Logback silent -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
-    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.5.18</version><scope>test</scope></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -39,7 +39,7 @@
       <plugin>
         <!-- finds a JDK from 25 on, whatever Maven itself runs on -->
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
@@ -49,18 +49,18 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <!-- sets the property dev.darm:darm-sim:jar -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
         <executions><execution><goals><goal>properties</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- older versions, such as those that Maven 3.8 brings, find no JUnit 5 test and say that all is well -->
+        <!-- older versions, such as those that Maven 3.8 brings, find no test of JUnit 5 or 6 and say that all is well -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- TieredStopAtLevel spares the JVM's second compiler, which does not pay in a run of a minute; for hundreds of seeds
                put -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 in its place -->

@@ -171,7 +171,12 @@ final class Shelf {
         return Math.floorMod(entry.id().prefix(), DhtMessage.FAN_OUT);
     }
 
-    /** A shelf equals itself only; identity hashes are all the same in the simulator. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    /** Identity hashes are all the same in the simulator. */
     @Override
     public int hashCode() {
         return 31 * key + device.hashCode();

@@ -23,11 +23,9 @@ final class NodeClients {
             "@modelcontextprotocol/sdk@1.32.3",
             "@modelcontextprotocol/client@2.6.0",
             "@modelcontextprotocol/server-memory@2026.8.31",
-            "openai@7.79.0",
-            "@modelcontextprotocol/inspector@2.12.0",
-            "@modelcontextprotocol/conformance@0.1.16",
-            // the last two do not start on Node 20
-            "node@22.23.3");
+            "openai@7.83.0",
+            "@modelcontextprotocol/inspector@2.19.0",
+            "@modelcontextprotocol/conformance@0.1.16");
 
     private static final Path FOLDER = Path.of("target", "mcp-clients").toAbsolutePath();
 
@@ -44,9 +42,9 @@ final class NodeClients {
                 var _ = file.lock()) {
             Path done = FOLDER.resolve("installed.txt");
             if (!Files.exists(done) || !Files.readAllLines(done).equals(PACKAGES)) {
-                if (!Files.exists(FOLDER.resolve("package.json")))
-                    Files.writeString(FOLDER.resolve("package.json"), "{}");
-                List<String> install = new ArrayList<>(List.of("npm", "install", "--no-audit", "--no-fund"));
+                Files.writeString(FOLDER.resolve("package.json"), "{\"engines\": {\"node\": \">=26\"}}");
+                List<String> install =
+                        new ArrayList<>(List.of("npm", "install", "--engine-strict", "--no-audit", "--no-fund"));
                 install.addAll(PACKAGES);
                 run(Duration.ofMinutes(5), install);
                 Files.write(done, PACKAGES);
@@ -93,7 +91,7 @@ final class NodeClients {
     }
 
     static String node(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("node_modules/node/bin/node"));
+        List<String> command = new ArrayList<>(List.of("node"));
         command.addAll(List.of(arguments));
         return run(Duration.ofMinutes(2), command);
     }
