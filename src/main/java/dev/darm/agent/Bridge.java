@@ -134,10 +134,12 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** The answer to what is left to ask, from all that was found for it but this step's own claim. A first name will do where nobody else has it. */
     Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
         Found.Context found = timely.found();
-        boolean namesake = firstName().stream().anyMatch(first -> found.candidates().stream()
-                .flatMap(one -> Naming.FULL_NAME.matcher(one.claim().text()).results())
-                .anyMatch(
-                        other -> other.group(1).equals(first) && !other.group().equals(name)));
+        boolean namesake = firstName().stream()
+                .anyMatch(first -> found.candidates().stream()
+                        .flatMap(one ->
+                                Naming.FULL_NAME.matcher(one.claim().text()).results())
+                        .anyMatch(other ->
+                                other.group(1).equals(first) && !other.group().equals(name)));
         List<Candidate> others = found.candidates().stream()
                 .filter(one -> !one.claim().equals(claim.claim()) && !(namesake && hasFirstNameOnly(one)))
                 .toList();
@@ -157,8 +159,9 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return one.likely().isEmpty()
                 && Fit.of(Question.of(question)).kind(one) != Kinds.Finding.THERE
                 && !left.isEmpty()
-                && left.stream().noneMatch(term -> one.terms().stream()
-                        .anyMatch(said -> Naming.same(term, said) || Fit.near(term, said)));
+                && left.stream()
+                        .noneMatch(term ->
+                                one.terms().stream().anyMatch(said -> Naming.same(term, said) || Fit.near(term, said)));
     }
 
     /** The terms of what is left to ask. */

@@ -42,9 +42,10 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
      */
     Optional<Portion> toRead(Optional<Portion> read, boolean forModel) {
         // the same once more would get no answer either
-        return answersToRead(read, forModel).or(() -> updatesToRead()
-                .or(() -> forModel ? Optional.empty() : newerToRead())
-                .filter(next -> !read.equals(Optional.of(next))));
+        return answersToRead(read, forModel)
+                .or(() -> updatesToRead()
+                        .or(() -> forModel ? Optional.empty() : newerToRead())
+                        .filter(next -> !read.equals(Optional.of(next))));
     }
 
     /** Whether only a few claims were looked at, and more must be: these do not answer in the words of the question, or tell that the answer has a past or a rival. */
@@ -62,13 +63,12 @@ record Choice(Found.Context found, TimeOfQuestion timely, Extraction.Outcome dir
 
     /** The later words that may take the place of what would be shown, where there is a reranker. */
     private Optional<Portion> updatesToRead() {
-        List<Candidate> shown =
-                switch (direct) {
-                    case Extraction.Supported answer ->
-                        Stream.concat(answer.before().stream(), Stream.of(answer.candidate()))
-                                .toList();
-                    case Extraction.Unsupported none -> none.nearest();
-                };
+        List<Candidate> shown = switch (direct) {
+            case Extraction.Supported answer ->
+                Stream.concat(answer.before().stream(), Stream.of(answer.candidate()))
+                        .toList();
+            case Extraction.Unsupported none -> none.nearest();
+        };
         if (!found.isReadable() || shown.stream().noneMatch(Candidate::told)) return Optional.empty();
         return new Updates(found.question(timely.question()), timely.found().candidates()).toRead(shown);
     }

@@ -301,17 +301,13 @@ final class Clues {
     }
 
     List<double[]> signs() {
-        IntFunction<double[]> further =
-                switch (evidence()) {
-                    case WORDS -> place -> new double[0];
-                    case READING ->
-                        new ReadingClues(this, question, candidates, new NamedDocuments(kinships, candidates))::of;
-                    case FOREIGN -> foreign();
-                    case GLOSSED ->
-                        both(
-                                foreign(),
-                                GlossedClues.of(question, candidates, weights).signs()::get);
-                };
+        IntFunction<double[]> further = switch (evidence()) {
+            case WORDS -> place -> new double[0];
+            case READING -> new ReadingClues(this, question, candidates, new NamedDocuments(kinships, candidates))::of;
+            case FOREIGN -> foreign();
+            case GLOSSED ->
+                both(foreign(), GlossedClues.of(question, candidates, weights).signs()::get);
+        };
         return IntStream.range(0, candidates.size())
                 .mapToObj(both(this::of, further))
                 .toList();

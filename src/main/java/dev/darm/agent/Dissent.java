@@ -148,9 +148,10 @@ public record Dissent(Candidate candidate, Age age) {
     }
 
     private static boolean inOnePassage(Candidate one, Candidate other) {
-        return one.sources().stream().anyMatch(source -> other.sources().stream()
-                .anyMatch(second ->
-                        second.uri().equals(source.uri()) && second.passage().equals(source.passage())));
+        return one.sources().stream()
+                .anyMatch(source -> other.sources().stream()
+                        .anyMatch(second -> second.uri().equals(source.uri())
+                                && second.passage().equals(source.passage())));
     }
 
     private static Age age(Candidate answer, Candidate other) {
@@ -174,10 +175,12 @@ public record Dissent(Candidate candidate, Age age) {
 
     /** The day or month in which a source said so, the latest of several agents' words; empty where none tells. */
     private static String day(Candidate candidate) {
-        return SaidAt.of(candidate.heading()).map(SaidAt::day).orElseGet(() -> candidate.sources().stream()
-                .flatMap(source -> AgentSource.of(source.uri()).stream())
-                .map(AgentSource::day)
-                .max(String::compareTo)
-                .orElseGet(candidate::time));
+        return SaidAt.of(candidate.heading())
+                .map(SaidAt::day)
+                .orElseGet(() -> candidate.sources().stream()
+                        .flatMap(source -> AgentSource.of(source.uri()).stream())
+                        .map(AgentSource::day)
+                        .max(String::compareTo)
+                        .orElseGet(candidate::time));
     }
 }

@@ -147,11 +147,10 @@ public final class Extraction {
      */
     private static Outcome withoutTasks(Outcome outcome, String text, Found.Context found, double caution) {
         Question question = found.question(text);
-        List<Candidate> leading =
-                switch (outcome) {
-                    case Supported answer -> List.of(answer.candidate());
-                    case Unsupported none -> none.reason().equals(NOT_SURE) ? none.nearest() : List.of();
-                };
+        List<Candidate> leading = switch (outcome) {
+            case Supported answer -> List.of(answer.candidate());
+            case Unsupported none -> none.reason().equals(NOT_SURE) ? none.nearest() : List.of();
+        };
         List<Candidate> tasks =
                 leading.stream().filter(one -> passesForDone(question, one)).toList();
         if (tasks.isEmpty()) return outcome;

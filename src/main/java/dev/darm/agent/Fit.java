@@ -308,8 +308,9 @@ final class Fit {
 
     private boolean saysMore(String text) {
         for (String term : informative(text)) if (!question.words().containsKey(term)) return true;
-        return CODE.matcher(text).results().anyMatch(code -> !lower(question.text())
-                .contains(lower(code.group())));
+        return CODE.matcher(text)
+                .results()
+                .anyMatch(code -> !lower(question.text()).contains(lower(code.group())));
     }
 
     /** The terms of a claim as a question in the same language would have them. */

@@ -69,8 +69,10 @@ record HelpTopic(String uri, List<String> headings, boolean diagnoses) {
     /** Its own heading: the last that asks, or else the last. Those above it head other topics too, as the first does. */
     Optional<String> title() {
         List<String> inner = headings.stream().skip(1).toList().reversed();
-        return inner.stream().filter(one -> one.endsWith("?")).findFirst().or(() -> inner.stream()
-                .findFirst());
+        return inner.stream()
+                .filter(one -> one.endsWith("?"))
+                .findFirst()
+                .or(() -> inner.stream().findFirst());
     }
 
     boolean hasAQuestion() {

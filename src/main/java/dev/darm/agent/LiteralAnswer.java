@@ -54,9 +54,11 @@ final class LiteralAnswer {
         if (ASKS_WHAT_IT_DOES.matcher(text).find() && onlyDeclares(answer.candidate(), question)) return false;
         return answer.candidate().terms().containsAll(question.terms())
                 && hasWhatIsNoTerm(text, answer.candidate())
-                && SNAKE_CASE.matcher(text).results().allMatch(name -> answer.candidate()
-                        .terms()
-                        .contains(name.group().toLowerCase(Locale.ROOT)))
+                && SNAKE_CASE
+                        .matcher(text)
+                        .results()
+                        .allMatch(name ->
+                                answer.candidate().terms().contains(name.group().toLowerCase(Locale.ROOT)))
                 && switch (Fit.of(question).kind(answer.candidate())) {
                     case THERE -> true;
                     case MISSING -> false;

@@ -153,9 +153,11 @@ public final class ModelInference {
                     .findFirst()
                     .ifPresent(
                             other -> text.append("    older than [%d], which says otherwise\n".formatted(other + 1)));
-            candidate.counterpart().ifPresent(other -> text.append("    contradicted by: ")
-                    .append(oneLine(other.claim().text()))
-                    .append('\n'));
+            candidate
+                    .counterpart()
+                    .ifPresent(other -> text.append("    contradicted by: ")
+                            .append(oneLine(other.claim().text()))
+                            .append('\n'));
         }
         text.append("\nQuestion: ").append(oneLine(question)).append("\nAnswer:");
         return new Prompt(last ? OR_NOTHING : OR_SEARCH, text.toString());

@@ -112,8 +112,9 @@ record Naming(
         // a second turn takes a relation that holds both ways to its other name
         List<String> turned = turned(clauses, laws);
         return Stream.of(
-                        claim.triple().map(Naming::inParts).orElseGet(() -> clauses.stream()
-                                .flatMap(Naming::inClause)),
+                        claim.triple()
+                                .map(Naming::inParts)
+                                .orElseGet(() -> clauses.stream().flatMap(Naming::inClause)),
                         turned.stream().flatMap(Naming::inClause),
                         turned(turned, laws).stream().flatMap(Naming::inClause))
                 .flatMap(some -> some)

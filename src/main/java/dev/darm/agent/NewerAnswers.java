@@ -106,11 +106,10 @@ final class NewerAnswers {
     Optional<Portion.Later> toRead(Outcome outcome) {
         if (found.candidates().stream()
                 .anyMatch(one -> !one.told() && !one.updates().isEmpty())) return Optional.empty();
-        List<Candidate> shown =
-                switch (outcome) {
-                    case Supported answer -> List.of(answer.candidate());
-                    case Unsupported none -> none.support() > Ranker.DOUBTFUL ? none.nearest() : List.of();
-                };
+        List<Candidate> shown = switch (outcome) {
+            case Supported answer -> List.of(answer.candidate());
+            case Unsupported none -> none.support() > Ranker.DOUBTFUL ? none.nearest() : List.of();
+        };
         return shown.stream()
                 .filter(this::mayBeOutdated)
                 .map(old -> new Portion.Later(old, promising(old)))

@@ -34,9 +34,10 @@ record NumberedName(List<String> terms, Pattern itself, Pattern sibling) {
     boolean isIn(Candidate candidate, Predicate<String> there) {
         return terms.stream().allMatch(there)
                 || itself.matcher(candidate.claim().text()).find()
-                || candidate.sources().stream().map(SourceRef::uri).anyMatch(uri -> itself.matcher(
-                                uri.substring(uri.lastIndexOf('/') + 1))
-                        .find());
+                || candidate.sources().stream()
+                        .map(SourceRef::uri)
+                        .anyMatch(uri -> itself.matcher(uri.substring(uri.lastIndexOf('/') + 1))
+                                .find());
     }
 
     boolean hasSiblingIn(String text) {

@@ -128,9 +128,12 @@ record TimeOfQuestion(String question, Found.Context found) {
                 .filter(one -> !one.time().isEmpty())
                 .filter(later.negate())
                 .toList();
-        boolean changed = fitting.stream().filter(later).anyMatch(one -> before.stream()
-                .anyMatch(old -> Dissent.outdates(one, old)
-                        || Outdating.replaces(one.claim().text(), old.claim().text())));
+        boolean changed = fitting.stream()
+                .filter(later)
+                .anyMatch(one -> before.stream()
+                        .anyMatch(old -> Dissent.outdates(one, old)
+                                || Outdating.replaces(
+                                        one.claim().text(), old.claim().text())));
         return changed
                 ? new TimeOfQuestion(
                         then.rest(),

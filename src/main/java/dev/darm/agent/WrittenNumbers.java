@@ -59,8 +59,9 @@ final class WrittenNumbers {
         Matcher asked = FIGURES.matcher(word);
         if (!asked.find() || !word.replace(asked.group(), "").matches("\\W*")) return false;
         String plain = plain(asked.group());
-        return FIGURES.matcher(claim).results().anyMatch(said -> plain(said.group())
-                .equals(plain));
+        return FIGURES.matcher(claim)
+                .results()
+                .anyMatch(said -> plain(said.group()).equals(plain));
     }
 
     private static String plain(String figures) {

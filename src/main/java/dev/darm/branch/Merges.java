@@ -109,9 +109,10 @@ public final class Merges {
         private void addMedians(int kind, List<BranchRecord> records, List<Section> to) {
             SortedMap<Integer, List<List<Float>>> byDimensions = new TreeMap<>();
             for (BranchRecord record : records)
-                readable(record, () -> MergedPayloads.vector(record.payload())).ifPresent(vector -> byDimensions
-                        .computeIfAbsent(vector.size(), size -> new ArrayList<>())
-                        .add(vector));
+                readable(record, () -> MergedPayloads.vector(record.payload()))
+                        .ifPresent(vector -> byDimensions
+                                .computeIfAbsent(vector.size(), size -> new ArrayList<>())
+                                .add(vector));
             byDimensions.forEach((dimensions, vectors) -> {
                 List<Float> medians = new ArrayList<>(dimensions);
                 for (int i = 0; i < dimensions; i++) {

@@ -49,12 +49,11 @@ record Arrival(String node, Stage stage, long height, String note) {
         }
         if (ready) return new Arrival(process.name(), Stage.READY, 0, "");
         NodeApi.Reply chain = api.look(address, "/darm/chain");
-        Stage stage =
-                switch (chain.status()) {
-                    case 0 -> Stage.STARTING;
-                    case 503 -> Stage.READING;
-                    default -> isUp(api.look(address, "/cluster/members").body()) ? Stage.CATCHING_UP : Stage.JOINING;
-                };
+        Stage stage = switch (chain.status()) {
+            case 0 -> Stage.STARTING;
+            case 503 -> Stage.READING;
+            default -> isUp(api.look(address, "/cluster/members").body()) ? Stage.CATCHING_UP : Stage.JOINING;
+        };
         String why = stage == Stage.CATCHING_UP ? api.whyNotReady(address).orElse("") : "";
         return new Arrival(process.name(), stage, chain.body().path("height").asLong(), why);
     }

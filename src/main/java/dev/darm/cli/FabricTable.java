@@ -81,9 +81,10 @@ final class FabricTable {
         LinkedHashMap<String, List<String>> names = new LinkedHashMap<>();
         for (Function<JsonNode, Stream<String>> kind : kinds)
             for (JsonNode node : report.path("nodes"))
-                kind.apply(node).filter(words -> !words.isEmpty()).forEach(words -> names.computeIfAbsent(
-                                words, first -> new ArrayList<>())
-                        .add(node.path("name").asText()));
+                kind.apply(node)
+                        .filter(words -> !words.isEmpty())
+                        .forEach(words -> names.computeIfAbsent(words, first -> new ArrayList<>())
+                                .add(node.path("name").asText()));
         return names.entrySet().stream()
                 .map(note -> String.join(", ", note.getValue()) + "  " + note.getKey())
                 .toList();

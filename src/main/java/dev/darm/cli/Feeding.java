@@ -313,8 +313,9 @@ final class Feeding {
         done.forEach((input, fed) -> {
             boolean stored = failed.keySet().stream().noneMatch(uri -> uri.startsWith(input.uri()));
             if (!stored || input.standard()) return;
-            fed.ifPresentOrElse(now -> record.get().put(input.path(), taken(now)), () -> record.get()
-                    .remove(input.path()));
+            fed.ifPresentOrElse(
+                    now -> record.get().put(input.path(), taken(now)),
+                    () -> record.get().remove(input.path()));
         });
     }
 

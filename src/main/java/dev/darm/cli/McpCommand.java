@@ -195,8 +195,10 @@ final class McpCommand implements Callable<Integer> {
             client = speaker;
             open.register();
             String message = line;
-            var _ = order.add(line, () -> door.answer(message, speaker, offered)
-                            .thenAccept(answer -> answer.ifPresent(said -> send(said.message(), messages))))
+            var _ = order.add(
+                            line,
+                            () -> door.answer(message, speaker, offered)
+                                    .thenAccept(answer -> answer.ifPresent(said -> send(said.message(), messages))))
                     .thenRun(open::arriveAndDeregister);
         }
         open.arriveAndAwaitAdvance();

@@ -103,8 +103,9 @@ final class StatusCommand implements Callable<Integer> {
             JsonNode best = answers.stream()
                     .filter(one -> one.path("ready").asBoolean())
                     .findFirst()
-                    .orElseGet(() -> Collections.max(answers, Comparator.comparingLong(one -> one.path("height")
-                            .asLong())));
+                    .orElseGet(() -> Collections.max(
+                            answers,
+                            Comparator.comparingLong(one -> one.path("height").asLong())));
             details(best, out);
             copies(answers, out);
             if (!best.path("ready").asBoolean())

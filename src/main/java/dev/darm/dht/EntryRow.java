@@ -19,8 +19,8 @@ record EntryRow(DhtEntry entry, List<Spot> spots) implements Canonical {
 
     static EntryRow read(ByteReader from) {
         from.expect("row of the hash table", KIND, 1);
-        return from.valid(
-                () -> new EntryRow(DhtEntry.read(from), from.list(each -> new Spot(each.i32(), each.text()))));
+        return from.valid(() ->
+                new EntryRow(DhtEntry.read(from), from.list(each -> new Spot(each.i32(), each.text()))));
     }
 
     @Override

@@ -389,9 +389,11 @@ public final class NapKeeper extends AbstractBehavior<NapKeeper.Command> {
             return;
         }
         int lost = sleepers.givenUp().size();
-        List<String> due = sleepers.due(work.all(), now, othersWokeAt, (node, why) -> getContext()
-                .getLog()
-                .warn("{} {}", node, why));
+        List<String> due = sleepers.due(
+                work.all(),
+                now,
+                othersWokeAt,
+                (node, why) -> getContext().getLog().warn("{} {}", node, why));
         if (sleepers.givenUp().size() != lost) tellAsleep();
         for (String node : due) {
             getContext().getLog().info("{} is woken; {} documents and claims wait", node, work.all());

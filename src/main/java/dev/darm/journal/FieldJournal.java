@@ -106,7 +106,8 @@ abstract class FieldJournal extends AsyncWriteJournal {
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
         return PluginFuture.of(store.read(
-                persistenceId, fields -> ByteBuffer.wrap(fields.getOrDefault(FieldStore.HIGHEST, new byte[Long.BYTES]))
+                persistenceId,
+                fields -> ByteBuffer.wrap(fields.getOrDefault(FieldStore.HIGHEST, new byte[Long.BYTES]))
                         .getLong()));
     }
 }

@@ -36,10 +36,12 @@ abstract class FieldSnapshotStore extends SnapshotStore {
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
         Predicate<String> wanted = fields(key -> key.meets(persistenceId, criteria));
-        return PluginFuture.of(store.read(persistenceId, fields -> fields.reversed().entrySet().stream()
-                .filter(one -> wanted.test(one.getKey()))
-                .findFirst()
-                .map(one -> payloads.selected(Snapshot.read(one.getValue())))));
+        return PluginFuture.of(store.read(
+                persistenceId,
+                fields -> fields.reversed().entrySet().stream()
+                        .filter(one -> wanted.test(one.getKey()))
+                        .findFirst()
+                        .map(one -> payloads.selected(Snapshot.read(one.getValue())))));
     }
 
     @Override

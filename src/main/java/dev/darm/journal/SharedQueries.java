@@ -132,10 +132,11 @@ final class SharedQueries
     }
 
     private CompletionStage<Optional<EventEnvelope>> event(String id, long sequenceNr) {
-        return store.events(0, id::equals).thenApply(page -> read(page).stream()
-                .filter(one -> one.written.firstSequence() == sequenceNr)
-                .flatMap(one -> envelopes(one).stream())
-                .findFirst());
+        return store.events(0, id::equals)
+                .thenApply(page -> read(page).stream()
+                        .filter(one -> one.written.firstSequence() == sequenceNr)
+                        .flatMap(one -> envelopes(one).stream())
+                        .findFirst());
     }
 
     /** Tells the ids of that type whose slices are from {@code least} to {@code most}. */
@@ -195,8 +196,10 @@ final class SharedQueries
     }
 
     private Source<Stored, NotUsed> live(long after, Predicate<String> actors) {
-        return Source.unfoldAsync(after, from -> store.events(from, actors)
-                        .thenApply(page -> Optional.of(Pair.create(page.end(), page))))
+        return Source.unfoldAsync(
+                        after,
+                        from -> store.events(from, actors)
+                                .thenApply(page -> Optional.of(Pair.create(page.end(), page))))
                 .throttle(1, REFRESH)
                 .mapConcat(SharedQueries::read);
     }

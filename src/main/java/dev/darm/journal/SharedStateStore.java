@@ -72,9 +72,14 @@ public final class SharedStateStore implements DurableStateStoreProvider {
 
     private Source<DurableStateChange<Object>, NotUsed> live(Offset offset, Predicate<Change> wanted) {
         return told(
-                Source.unfoldAsync(SharedQueries.number(offset), after -> store.changes(after)
-                                .thenApply(page -> Optional.of(Pair.create(
-                                        page.isEmpty() ? after : page.getLast().offset(), page))))
+                Source.unfoldAsync(
+                                SharedQueries.number(offset),
+                                after -> store.changes(after)
+                                        .thenApply(page -> Optional.of(Pair.create(
+                                                page.isEmpty()
+                                                        ? after
+                                                        : page.getLast().offset(),
+                                                page))))
                         .throttle(1, SharedQueries.REFRESH),
                 wanted);
     }

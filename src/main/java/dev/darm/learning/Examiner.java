@@ -134,8 +134,9 @@ final class Examiner {
                                                             .lora(),
                                                     update.examples())))
                                     .toList())
-                            .thenCompose(all -> room.hands().compute(() -> plan.averaging()
-                                    .of(plan.start(model, incumbent.adapter()), all, liars))))
+                            .thenCompose(all -> room.hands()
+                                    .compute(() ->
+                                            plan.averaging().of(plan.start(model, incumbent.adapter()), all, liars))))
                     .thenApply(average -> shelved(plan, updates, average, incumbent, heldOut));
         });
     }
@@ -213,8 +214,9 @@ final class Examiner {
                         && Set.copyOf(asked.heldOut()).size() == asked.heldOut().size(),
                 "too many held-out claims, or one twice");
         return room.incumbent(motion.base(), motion.proposer())
-                .thenCompose(
-                        incumbent -> trainingSet.texts(asked.heldOut(), true).thenCompose(fresh -> trainingSet
+                .thenCompose(incumbent -> trainingSet
+                        .texts(asked.heldOut(), true)
+                        .thenCompose(fresh -> trainingSet
                                 .holding(earlier(asked.heldOut(), incumbent), true)
                                 .thenCompose(earlier -> trainingSet.texts(earlier, true))
                                 .thenCompose(old -> room.files()

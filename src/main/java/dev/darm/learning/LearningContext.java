@@ -69,9 +69,10 @@ record LearningContext(
 
     CompletionStage<Incumbent> incumbent(BaseModel base, String holder) {
         Hash file = registry.deployed(base.file());
-        return files.adapter(file, base, holder).thenCompose(deployed -> trainingSet
-                .forgotten(deployed.map(AdapterFile::examples).orElse(List.of()))
-                .thenApply(gone -> new Incumbent(gone.isEmpty() ? file : Hash.ZERO, deployed)));
+        return files.adapter(file, base, holder)
+                .thenCompose(deployed -> trainingSet
+                        .forgotten(deployed.map(AdapterFile::examples).orElse(List.of()))
+                        .thenApply(gone -> new Incumbent(gone.isEmpty() ? file : Hash.ZERO, deployed)));
     }
 
     /** Declares a pass of a model through texts, and back where it learns from them. */

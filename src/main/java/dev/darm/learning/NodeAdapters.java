@@ -286,8 +286,9 @@ public final class NodeAdapters {
         CompletionStage<Optional<byte[]>> adapter = deployed.equals(Hash.ZERO)
                 ? CompletableFuture.completedStage(Optional.empty())
                 : room.files().get(deployed, "").thenApply(Optional::of);
-        return adapter.thenCompose(file -> room.files().get(of.file(), "").thenCompose(model -> room.hands()
-                .computeAtOnce(() -> trial(of, model, deployed, file, text))));
+        return adapter.thenCompose(file -> room.files()
+                .get(of.file(), "")
+                .thenCompose(model -> room.hands().computeAtOnce(() -> trial(of, model, deployed, file, text))));
     }
 
     private static Trial trial(

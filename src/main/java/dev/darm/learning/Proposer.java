@@ -347,15 +347,17 @@ final class Proposer {
         ValidatorSet seats = room.hands().heads();
         String chainId = room.identity().chainId();
         return new Canvass<Endorsement>(room, heads(), this::isQuorum, job)
-                .run("too few heads agree", (head, over) -> room.calls()
-                        .call(head, asked, LearningMessage.Endorsed.class, over)
-                        .thenApply(reply -> {
-                            Endorsement given = reply.endorsement();
-                            Declined.unless(
-                                    given.head().equals(head) && given.verifies(chainId, motion.hash(), seats),
-                                    head + ": its signature is wrong");
-                            return given;
-                        }))
+                .run(
+                        "too few heads agree",
+                        (head, over) -> room.calls()
+                                .call(head, asked, LearningMessage.Endorsed.class, over)
+                                .thenApply(reply -> {
+                                    Endorsement given = reply.endorsement();
+                                    Declined.unless(
+                                            given.head().equals(head) && given.verifies(chainId, motion.hash(), seats),
+                                            head + ": its signature is wrong");
+                                    return given;
+                                }))
                 .thenCompose(given -> inBlock(
                         new AdapterRecord(motion, List.copyOf(given.values())),
                         Deadline.after(room.world().elapsed(), FOR_A_BLOCK),

@@ -61,8 +61,9 @@ final class RoundTrainer {
         long seed = SplitMix64.at(plan.seed(), plan.trainers().indexOf(room.self()));
         return room.trainingSet()
                 .texts(share, false)
-                .thenCompose(
-                        fresh -> room.trainingSet().texts(plan.old(), false).thenCompose(old -> start(proposer, plan)
+                .thenCompose(fresh -> room.trainingSet()
+                        .texts(plan.old(), false)
+                        .thenCompose(old -> start(proposer, plan)
                                 .thenCompose(start -> room.files()
                                         .get(plan.base().file(), proposer)
                                         .thenApply(base -> new TrainingTask(
@@ -80,9 +81,11 @@ final class RoundTrainer {
 
     /** The adapter that all trainers of a round begin with. */
     CompletionStage<Lora> start(String proposer, RoundPlan plan) {
-        return room.files().model(plan.base(), proposer).thenCompose(model -> room.files()
-                .adapter(plan.parent(), plan.base(), proposer)
-                .thenCompose(parent -> room.hands().compute(() -> plan.start(model, parent))));
+        return room.files()
+                .model(plan.base(), proposer)
+                .thenCompose(model -> room.files()
+                        .adapter(plan.parent(), plan.base(), proposer)
+                        .thenCompose(parent -> room.hands().compute(() -> plan.start(model, parent))));
     }
 
     private void requireWanted(BooleanSupplier abandoned) {

@@ -165,13 +165,14 @@ final class TrainingSet {
 
     /** Those that memory still says, and that are held out or not; the lists of an imported adapter may be anybody's. */
     CompletionStage<List<Example>> holding(List<Example> examples, boolean heldOut) {
-        return entriesOf(examples).thenApply(found -> examples.stream()
-                .distinct()
-                .filter(one -> {
-                    LongTermEntry entry = found.get(one.commitment());
-                    return entry != null && entry.standing().holds() && isHeldOut(entry) == heldOut;
-                })
-                .toList());
+        return entriesOf(examples)
+                .thenApply(found -> examples.stream()
+                        .distinct()
+                        .filter(one -> {
+                            LongTermEntry entry = found.get(one.commitment());
+                            return entry != null && entry.standing().holds() && isHeldOut(entry) == heldOut;
+                        })
+                        .toList());
     }
 
     /** Those that a tombstone names. */

@@ -155,9 +155,10 @@ final class ModelCatalog {
 
     /** Hands on all that this node has kept, the oldest first. */
     CompletionStage<?> kept(Consumer<Learned> each) {
-        return book.read(weights).thenAccept(records -> records.stream()
-                .filter(record -> record.author().equals(node))
-                .forEach(record -> read(weights, record, Learned.class, each)));
+        return book.read(weights)
+                .thenAccept(records -> records.stream()
+                        .filter(record -> record.author().equals(node))
+                        .forEach(record -> read(weights, record, Learned.class, each)));
     }
 
     /**
@@ -167,9 +168,11 @@ final class ModelCatalog {
      * @param curves gets all of them, the oldest first, when there is a new one
      */
     CompletionStage<?> shared(Consumer<Learned> examined, Consumer<List<RoutingCurve>> curves) {
-        return ifGrown(EXAMINATIONS, records -> records.stream()
-                        .filter(record -> taken.add(record.id()))
-                        .forEach(record -> read(EXAMINATIONS, record, Learned.class, examined)))
+        return ifGrown(
+                        EXAMINATIONS,
+                        records -> records.stream()
+                                .filter(record -> taken.add(record.id()))
+                                .forEach(record -> read(EXAMINATIONS, record, Learned.class, examined)))
                 .thenCompose(done -> ifGrown(CURVES, records -> curves.accept(curves(records))));
     }
 

@@ -272,11 +272,13 @@ public final class DarmNode {
 
     /** Why the node's own actors stopped it, if they did: what failed after that is a consequence. */
     private static Optional<StartFailure> stopped(NodeConfig config, ActorSystem<?> system) {
-        return CoordinatedShutdown.get(system).getShutdownReason().flatMap(reason -> StopReason.why(reason)
-                .map(why -> new StartFailure(
-                        reason instanceof StopReason own ? own.exitCode() : ExitCode.DATA,
-                        "%s stopped: %s (its data folder: %s)"
-                                .formatted(config.node().name(), why, config.dataFolder()))));
+        return CoordinatedShutdown.get(system)
+                .getShutdownReason()
+                .flatMap(reason -> StopReason.why(reason)
+                        .map(why -> new StartFailure(
+                                reason instanceof StopReason own ? own.exitCode() : ExitCode.DATA,
+                                "%s stopped: %s (its data folder: %s)"
+                                        .formatted(config.node().name(), why, config.dataFolder()))));
     }
 
     private static StartFailure failure(NodeConfig config, Throwable error) {

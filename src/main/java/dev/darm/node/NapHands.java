@@ -51,9 +51,11 @@ record NapHands(
         WakeAddress address = cluster.wake().get(node);
         if (address == null) throw new IOException("its entry in darm.cluster.nodes has no 'wake'");
         NodeAddress at = cluster.node(node);
-        world.wake(node, () -> WakeMethods.ofThisMachine()
-                .of(address, new InetSocketAddress(at.host(), at.httpPort()))
-                .wake());
+        world.wake(
+                node,
+                () -> WakeMethods.ofThisMachine()
+                        .of(address, new InetSocketAddress(at.host(), at.httpPort()))
+                        .wake());
     }
 
     @Override

@@ -56,11 +56,10 @@ final class BarsReader {
 
     /** The bar as a line of a file. */
     static String written(Bar bar) {
-        String limit =
-                switch (bar.measure().unit()) {
-                    case SECONDS -> Durations.text(Duration.ofNanos(Math.round(bar.limit() * 1e9)));
-                    case SHARE, NUMBER -> Double.toString(bar.limit());
-                };
+        String limit = switch (bar.measure().unit()) {
+            case SECONDS -> Durations.text(Duration.ofNanos(Math.round(bar.limit() * 1e9)));
+            case SHARE, NUMBER -> Double.toString(bar.limit());
+        };
         return "%s { %s = %s%s, source = %s%s }"
                 .formatted(
                         bar.measure().word(),

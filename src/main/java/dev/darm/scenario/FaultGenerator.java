@@ -112,16 +112,14 @@ final class FaultGenerator {
     }
 
     private List<String> machines(FaultKind kind, List<String> among, RandomGenerator random) {
-        int count =
-                switch (kind) {
-                    case ROLLING_RESTART, ROLLING_UPGRADE, SWIZZLE -> among.size();
-                    case SWAP_DISKS -> 2;
-                    case EMPTY_DISK, OLD_DISK, BYZANTINE, STOLEN_KEY, BIT_ROT, MISDIRECTED_WRITE, LOST_RENAME -> 1;
-                    case POWER_LOSS -> Math.min(among.size(), 2 + random.nextInt(among.size()));
-                    case SPLIT ->
-                        1 + random.nextInt(Math.max(1, scenario.nodes().size() - 1));
-                    default -> random.nextDouble() < SEVERAL ? 1 + random.nextInt(among.size()) : 1;
-                };
+        int count = switch (kind) {
+            case ROLLING_RESTART, ROLLING_UPGRADE, SWIZZLE -> among.size();
+            case SWAP_DISKS -> 2;
+            case EMPTY_DISK, OLD_DISK, BYZANTINE, STOLEN_KEY, BIT_ROT, MISDIRECTED_WRITE, LOST_RENAME -> 1;
+            case POWER_LOSS -> Math.min(among.size(), 2 + random.nextInt(among.size()));
+            case SPLIT -> 1 + random.nextInt(Math.max(1, scenario.nodes().size() - 1));
+            default -> random.nextDouble() < SEVERAL ? 1 + random.nextInt(among.size()) : 1;
+        };
         // Links and splits need somebody on their other side.
         int most = kind.needsOthers() ? scenario.nodes().size() - 1 : among.size();
         return ordered(Compound.shuffled(among, random).subList(0, Math.min(Math.min(count, most), among.size())));

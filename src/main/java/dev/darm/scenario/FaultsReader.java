@@ -141,13 +141,12 @@ final class FaultsReader {
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        String why =
-                switch (need) {
-                    case CPU -> "device '" + node.device() + "' does everything in no time";
-                    case CLOCK -> "device '" + node.device() + "' has no clock of its own";
-                    case DISK -> "disk = " + node.disk() + " on device '" + node.device() + "' cannot fail";
-                    case POWER -> "power = " + node.power().word() + " on device '" + node.device() + "' cannot be cut";
-                };
+        String why = switch (need) {
+            case CPU -> "device '" + node.device() + "' does everything in no time";
+            case CLOCK -> "device '" + node.device() + "' has no clock of its own";
+            case DISK -> "disk = " + node.disk() + " on device '" + node.device() + "' cannot fail";
+            case POWER -> "power = " + node.power().word() + " on device '" + node.device() + "' cannot be cut";
+        };
         return "machine '%s' cannot have the fault %s: %s".formatted(name, kind.word(), why);
     }
 

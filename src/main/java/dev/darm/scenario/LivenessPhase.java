@@ -105,13 +105,12 @@ final class LivenessPhase {
     }
 
     private static boolean within(Fault fault, List<String> core) {
-        boolean bounded =
-                switch (fault) {
-                    case Fault.OnLinks links -> !links.to().isEmpty();
-                    case Fault.Isolate isolate -> false;
-                    case Fault.Split split -> false;
-                    case Fault.OnNodes nodes -> true;
-                };
+        boolean bounded = switch (fault) {
+            case Fault.OnLinks links -> !links.to().isEmpty();
+            case Fault.Isolate isolate -> false;
+            case Fault.Split split -> false;
+            case Fault.OnNodes nodes -> true;
+        };
         return bounded && core.containsAll(fault.machines());
     }
 }

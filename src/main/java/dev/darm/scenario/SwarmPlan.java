@@ -61,12 +61,11 @@ public record SwarmPlan(
     static SwarmPlan read(Section section, Places places, List<NodePlan> nodes, Duration duration) {
         try {
             SwarmOrigin origin = SwarmOrigin.read(section, places);
-            List<Lesson> sentences =
-                    switch (origin) {
-                        case SwarmOrigin.MadeUp _ -> List.of();
-                        case SwarmOrigin.OwnText text -> text.sentences();
-                        case SwarmOrigin.Saved saved -> saved.sentences();
-                    };
+            List<Lesson> sentences = switch (origin) {
+                case SwarmOrigin.MadeUp _ -> List.of();
+                case SwarmOrigin.OwnText text -> text.sentences();
+                case SwarmOrigin.Saved saved -> saved.sentences();
+            };
             if (section.has("quiz") && sentences.isEmpty()) throw section.bad("quiz", "'text' or 'saved' beside it");
             Optional<Quiz> quiz = section.has("quiz")
                     ? Optional.of(Quiz.read(places.file(section, "quiz"), sentences))

@@ -66,10 +66,12 @@ public record Allotment(List<Size> sizes, int agents) implements Canonical {
 
     @Override
     public void write(ByteWriter to) {
-        to.list(sizes, (out, size) -> out.text(size.node())
-                        .i32(size.devices())
-                        .i32(size.capacity())
-                        .i64(size.start()))
+        to.list(
+                        sizes,
+                        (out, size) -> out.text(size.node())
+                                .i32(size.devices())
+                                .i32(size.capacity())
+                                .i64(size.start()))
                 .i32(agents);
     }
 

@@ -199,9 +199,11 @@ final class Hive {
     void memorise(SwarmCommand.Memorise request) {
         // a swarm that lived in virtual time, or comes into it, brings dates of another clock
         Instant now = ground.world().now();
-        dht.store(request.entries().stream().map(entry -> entry.notAfter(now)).toList(), failure -> request.replyTo()
-                .tell(SwarmReply.of(
-                        failure.map(why -> SwarmRefusal.Kind.UNAVAILABLE.because(why, "another try in a moment")))));
+        dht.store(
+                request.entries().stream().map(entry -> entry.notAfter(now)).toList(),
+                failure -> request.replyTo()
+                        .tell(SwarmReply.of(failure.map(
+                                why -> SwarmRefusal.Kind.UNAVAILABLE.because(why, "another try in a moment")))));
     }
 
     void on(SwarmCommand.Addressed request) {
@@ -330,10 +332,12 @@ final class Hive {
     void save() {
         colonies.save();
         ground.folder().sync();
-        ground.folder().takeChanges().ifPresent(records -> ground.context()
-                .getSystem()
-                .eventStream()
-                .tell(new EventStream.Publish<>(new SwarmChanged(records))));
+        ground.folder()
+                .takeChanges()
+                .ifPresent(records -> ground.context()
+                        .getSystem()
+                        .eventStream()
+                        .tell(new EventStream.Publish<>(new SwarmChanged(records))));
     }
 
     void tellCensus() {

@@ -82,8 +82,9 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(asked.timeout());
             asked.headers().forEach(request::header);
-            asked.json().ifPresent(json -> request.header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8)));
+            asked.json()
+                    .ifPresent(json -> request.header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8)));
             CompletableFuture<HttpResponse<String>> sent = client().sendAsync(
                             request.build(),
                             HttpResponse.BodyHandlers.limiting(
@@ -105,15 +106,12 @@ final class FleetHttp implements HttpCaller, AutoCloseable {
 
     private static IOException unanswered(URI address, Throwable failure) {
         Throwable cause = Stages.cause(failure);
-        String why =
-                switch (cause) {
-                    case TimeoutException _ -> "request timed out";
-                    case ConnectException _, UnknownHostException _ ->
-                        "nothing listens there, or the name has no address";
-                    default ->
-                        Objects.requireNonNullElse(
-                                cause.getMessage(), cause.getClass().getSimpleName());
-                };
+        String why = switch (cause) {
+            case TimeoutException _ -> "request timed out";
+            case ConnectException _, UnknownHostException _ -> "nothing listens there, or the name has no address";
+            default ->
+                Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+        };
         return new IOException("no answer from " + address + ": " + why, cause);
     }
 

@@ -50,13 +50,15 @@ public final class FleetWorkers implements Workers, AutoCloseable {
                 Thread.ofPlatform().daemon().name("darm-worker-", 1).factory());
         pool.allowCoreThreadTimeOut(true);
         this.humble = new ThreadPoolExecutor(
-                0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> Thread.ofPlatform()
-                        .daemon()
-                        .name("darm-background")
-                        .unstarted(() -> {
-                            LowestPriority.take();
-                            work.run();
-                        }));
+                0,
+                1,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                work -> Thread.ofPlatform().daemon().name("darm-background").unstarted(() -> {
+                    LowestPriority.take();
+                    work.run();
+                }));
     }
 
     @Override

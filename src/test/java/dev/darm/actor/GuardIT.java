@@ -144,9 +144,10 @@ class GuardIT {
     }
 
     private void all(int count) {
-        await().atMost(LONG).until(() -> nodes.values().stream()
-                .allMatch(node ->
-                        !node.peers().isEmpty() && node.peers().getLast().size() == count));
+        await().atMost(LONG)
+                .until(() -> nodes.values().stream()
+                        .allMatch(node -> !node.peers().isEmpty()
+                                && node.peers().getLast().size() == count));
     }
 
     private Node start(String name) {

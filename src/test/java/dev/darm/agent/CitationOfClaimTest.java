@@ -69,9 +69,11 @@ class CitationOfClaimTest {
         DocumentReader.Readable read = (DocumentReader.Readable)
                 DocumentReader.read("a.md", text.getBytes(StandardCharsets.UTF_8), Instant.EPOCH);
 
-        assertThat(read.parts()).hasSizeGreaterThan(1).allSatisfy(part -> assertThat(
-                        PageMarks.of(part.passages().getLast().firstLine(), part.passages()))
-                .hasValue(7));
+        assertThat(read.parts())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(part -> assertThat(
+                                PageMarks.of(part.passages().getLast().firstLine(), part.passages()))
+                        .hasValue(7));
     }
 
     @Property(tries = 50)

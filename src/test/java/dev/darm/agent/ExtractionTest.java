@@ -288,8 +288,9 @@ class ExtractionTest {
         Candidate other = under("", "Barnhub listens on port 9090.");
 
         assertThat(Extraction.of("On which port does Gardenhub listen?", List.of(votedDown, other), Map.of(), 0))
-                .isInstanceOfSatisfying(Extraction.Unsupported.class, none -> assertThat(none.terms())
-                        .containsExactly("Gardenhub"));
+                .isInstanceOfSatisfying(
+                        Extraction.Unsupported.class,
+                        none -> assertThat(none.terms()).containsExactly("Gardenhub"));
     }
 
     @Test

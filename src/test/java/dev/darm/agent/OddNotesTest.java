@@ -129,13 +129,15 @@ class OddNotesTest {
             for (int i = 0; i < 100; i++) {
                 String name = any(NAMES);
                 String note = note();
-                attempt(name + ": " + note, () -> read(name, note).forEach(found -> {
-                    Deception.marks(found.claim().text());
-                    graph.bfsValidate(found, 2);
-                    graph.rememberOwn(found);
-                    graph.audit(found.claim());
-                    rivals.add(found.claim());
-                }));
+                attempt(
+                        name + ": " + note,
+                        () -> read(name, note).forEach(found -> {
+                            Deception.marks(found.claim().text());
+                            graph.bfsValidate(found, 2);
+                            graph.rememberOwn(found);
+                            graph.audit(found.claim());
+                            rivals.add(found.claim());
+                        }));
                 String object = any(PIECES) + pieces(2);
                 if (object.isBlank()) continue;
                 Triple triple = new Triple(any(SUBJECTS), any(VERBS), object);

@@ -65,8 +65,10 @@ class SecondReadingTest {
 
     @Test
     void whatItRejectsStaysRejectedWhereTheBetterOneMayNotAnswer() {
-        SecondReading.Verdict verdict = SecondReading.of(ASKED, judged(0.9, again(0.05, 0.99)), one -> one.claim()
-                        .equals(NAMES_IT.claim()))
+        SecondReading.Verdict verdict = SecondReading.of(
+                        ASKED,
+                        judged(0.9, again(0.05, 0.99)),
+                        one -> one.claim().equals(NAMES_IT.claim()))
                 .orElseThrow();
 
         assertThat(verdict.best().claim()).isEqualTo(NAMES_IT.claim());

@@ -204,8 +204,9 @@ class StepsTest {
 
         if (answer == null) assertThat(given.path()).isEmpty();
         else
-            assertThat(given).returns(answer, Answer::text).returns(1, one -> one.path()
-                    .size());
+            assertThat(given)
+                    .returns(answer, Answer::text)
+                    .returns(1, one -> one.path().size());
     }
 
     /** The reranker finds such sentences likely answers, whoever they are on. */

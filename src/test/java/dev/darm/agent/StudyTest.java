@@ -230,9 +230,12 @@ class StudyTest {
         // The swarm agreed on what is there: the room that this leaves is used when the document comes again.
         world.promoteAll();
         assertThat(reader.results.receiveMessage(WHILE)).isEqualTo(new Library.StudyResult(document.content(), true));
-        assertThat(world.entries()).hasSize(1).first().satisfies(entry -> assertThat(entry.salience())
-                .as("salient enough to be nominated, though it was read before")
-                .isGreaterThan(0.55));
+        assertThat(world.entries())
+                .hasSize(1)
+                .first()
+                .satisfies(entry -> assertThat(entry.salience())
+                        .as("salient enough to be nominated, though it was read before")
+                        .isGreaterThan(0.55));
     }
 
     @Test

@@ -95,9 +95,10 @@ class UpdatesTest {
     @ParameterizedTest
     @MethodSource("stories")
     void whatHoldsIsTheAnswerAndIsNotCalledOutdated(ToldStory story) throws IOException {
-        assertThat(story.run(Optional.empty())).allSatisfy(asked -> assertThat(asked.verdict())
-                .as("%s", asked.answer())
-                .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
+        assertThat(story.run(Optional.empty()))
+                .allSatisfy(asked -> assertThat(asked.verdict())
+                        .as("%s", asked.answer())
+                        .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
     }
 
     @Test
@@ -119,9 +120,10 @@ class UpdatesTest {
 
         for (ToldStory story :
                 Stream.concat(stories().stream(), inOtherWords.stream()).toList())
-            assertThat(story.run(sentences)).allSatisfy(asked -> assertThat(asked.verdict())
-                    .as("%s", asked.answer())
-                    .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
+            assertThat(story.run(sentences))
+                    .allSatisfy(asked -> assertThat(asked.verdict())
+                            .as("%s", asked.answer())
+                            .isIn(ToldStory.Verdict.RIGHT, ToldStory.Verdict.RIGHTLY_REFUSED));
     }
 
     /** An encoder of an earlier build, which judges answers only. */

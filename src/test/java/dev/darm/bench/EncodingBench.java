@@ -58,10 +58,14 @@ public final class EncodingBench {
             for (int d = 0; d < dense.length; d++) dense[d] = (float) random.nextGaussian();
             denseQueries.add(dense);
         }
-        report("top 10 of 10,000, question of about 5 words", 100, i -> scan.top(shortQueries.get(i), 10, 0)
-                .size());
-        report("top 10 of 10,000, dense query", 100, i -> scan.top(denseQueries.get(i), 10, -1)
-                .size());
+        report(
+                "top 10 of 10,000, question of about 5 words",
+                100,
+                i -> scan.top(shortQueries.get(i), 10, 0).size());
+        report(
+                "top 10 of 10,000, dense query",
+                100,
+                i -> scan.top(denseQueries.get(i), 10, -1).size());
     }
 
     private static void report(String what, int operations, IntToLongFunction operation) {

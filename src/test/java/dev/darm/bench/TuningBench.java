@@ -41,9 +41,9 @@ final class TuningBench implements Invariant {
     @Override
     public Optional<String> atEnd(Fleet fleet) {
         fleet.nodes()
-                .forEach(node ->
-                        SHOWN.forEach(meter -> node.meters().value(meter).ifPresent(value -> values.computeIfAbsent(
-                                        meter, _ -> new ArrayList<>())
+                .forEach(node -> SHOWN.forEach(meter -> node.meters()
+                        .value(meter)
+                        .ifPresent(value -> values.computeIfAbsent(meter, _ -> new ArrayList<>())
                                 .add((double) value))));
         for (RulesFrom change : PortCalls.of(
                         fleet, fleet.nodes().getFirst(), port -> port.rules().now())

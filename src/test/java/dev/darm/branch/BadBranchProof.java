@@ -43,12 +43,18 @@ public final class BadBranchProof {
         BranchProof proof =
                 BranchProof.of(batch.signed().getLast(), place, chain.prove(place.height(), place.position()));
         return List.of(
-                Abused.bytes("branch proof", proof.bytes(), MalformedBytes.class, bytes -> ByteReader.readAll(
-                                bytes, BranchProof::read)
-                        .refusal(chain.genesis)),
-                Abused.bytes("anchor", anchor.bytes(), MalformedBytes.class, bytes -> new AnchorRules(TinyChain.NAME)
-                        .refuse(
-                                ByteReader.readAll(bytes, Anchor::read).payload(),
-                                chain.chain.state().validators())));
+                Abused.bytes(
+                        "branch proof",
+                        proof.bytes(),
+                        MalformedBytes.class,
+                        bytes -> ByteReader.readAll(bytes, BranchProof::read).refusal(chain.genesis)),
+                Abused.bytes(
+                        "anchor",
+                        anchor.bytes(),
+                        MalformedBytes.class,
+                        bytes -> new AnchorRules(TinyChain.NAME)
+                                .refuse(
+                                        ByteReader.readAll(bytes, Anchor::read).payload(),
+                                        chain.chain.state().validators())));
     }
 }

@@ -151,8 +151,9 @@ class BranchDagTest {
         dag.add(after, "peer");
         dag.add(first, "peer");
         assertThat(dag.add(early, "peer"))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.why())
-                        .contains("is not later than its ancestor"));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.why()).contains("is not later than its ancestor"));
         assertThat(dag.waits()).isZero();
         assertThat(dag.order()).containsExactly(first);
     }
@@ -184,8 +185,9 @@ class BranchDagTest {
                         0,
                         new byte[0])))
             assertThat(dag.add(alice.signed(wrong), "peer"))
-                    .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.why())
-                            .contains("does not follow"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Refused.class,
+                            refused -> assertThat(refused.why()).contains("does not follow"));
         BranchRecord elsewhere =
                 BranchRecord.of("other", alice.id(), 0, Optional.empty(), new HybridTime(3), List.of(), 0, new byte[0]);
         assertThat(dag.add(alice.signed(elsewhere), "peer")).isInstanceOf(Outcome.Refused.class);
@@ -277,8 +279,9 @@ class BranchDagTest {
         dag.add(honest, "peer");
 
         assertThat(dag.add(root, "peer"))
-                .isInstanceOfSatisfying(Outcome.Added.class, added -> assertThat(added.visible())
-                        .containsExactly(root, tip, honest));
+                .isInstanceOfSatisfying(
+                        Outcome.Added.class,
+                        added -> assertThat(added.visible()).containsExactly(root, tip, honest));
         BranchDag started = new BranchDag(Author.BRANCH, new BranchDag.Limits(3, 9, 1 << 20, 4), Archive.NONE);
         for (SignedRecord one : dag.order()) assertThat(started.restore(one)).isInstanceOf(Outcome.Added.class);
     }

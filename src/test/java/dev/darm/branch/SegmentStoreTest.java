@@ -285,8 +285,10 @@ class SegmentStoreTest {
 
         for (int i = 0; i < 50; i++) {
             Hash id = ids.get(i);
-            int place = index.find(id, at -> ids.get(5 * SealedIndex.segment(at) + SealedIndex.position(at))
-                    .equals(id));
+            int place = index.find(
+                    id,
+                    at -> ids.get(5 * SealedIndex.segment(at) + SealedIndex.position(at))
+                            .equals(id));
             assertThat(5 * SealedIndex.segment(place) + SealedIndex.position(place))
                     .isEqualTo(i);
         }

@@ -74,8 +74,10 @@ class LongProseTest {
     void nothingThatIsCommentedOutComesToLight() {
         for (List<String> marks : List.of(List.of("<!--", "-->"), List.of("%%", "%%")))
             assertReadAsIfWhole(
-                    text(500, n -> "Day %d. %s\n\n%s\n## Old\n\nThe gate code is 4711.\n\n%s\n\n"
-                            .formatted(n, FILLER, marks.getFirst(), marks.getLast())),
+                    text(
+                            500,
+                            n -> "Day %d. %s\n\n%s\n## Old\n\nThe gate code is 4711.\n\n%s\n\n"
+                                    .formatted(n, FILLER, marks.getFirst(), marks.getLast())),
                     "markdown");
     }
 

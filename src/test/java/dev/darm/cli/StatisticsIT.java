@@ -145,11 +145,12 @@ class StatisticsIT {
 
     private void awaitNothingOutdated() {
         for (int number : running.keySet())
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(status(number)
-                            .path("counts")
-                            .path("vectors outdated")
-                            .asLong(-1))
-                    .isZero());
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(status(number)
+                                    .path("counts")
+                                    .path("vectors outdated")
+                                    .asLong(-1))
+                            .isZero());
     }
 
     private boolean everywhereAHit() throws Exception {

@@ -424,8 +424,9 @@ class DhtCoreTest {
                 .toList();
 
         assertThat(net.holders(ASKED, KEY)).hasSize(2);
-        assertThat(complete).isNotEmpty().allSatisfy(found -> assertThat(ids(found))
-                .containsExactly(ASKED.id()));
+        assertThat(complete)
+                .isNotEmpty()
+                .allSatisfy(found -> assertThat(ids(found)).containsExactly(ASKED.id()));
     }
 
     @Test

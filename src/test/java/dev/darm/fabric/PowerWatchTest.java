@@ -57,8 +57,9 @@ class PowerWatchTest {
 
     @Test
     void ofWhatSeveralSensorsSayTheFirstIsBelievedAndTheOthersAddToIt() {
-        watch(() -> List.of(new TestSensor("ups", () -> world.watts(4)), new TestSensor("board", () -> world.watts(5)
-                .or(world.celsius(48)))));
+        watch(() -> List.of(
+                new TestSensor("ups", () -> world.watts(4)),
+                new TestSensor("board", () -> world.watts(5).or(world.celsius(48)))));
 
         await().until(() -> world.power().celsius().isPresent());
         assertThat(world.power().watts().map(Gauge::value)).hasValue(4.0);

@@ -166,13 +166,15 @@ class SegmentJournalTest {
         disk.failSyncAfter(0);
         counter.tell(new Counter.Tell(List.of("two"), kit().system().ignoreRef()));
 
-        await().atMost(PATIENCE).until(() -> CoordinatedShutdown.get(kit().system())
-                .getShutdownReason()
-                .isPresent());
+        await().atMost(PATIENCE)
+                .until(() -> CoordinatedShutdown.get(kit().system())
+                        .getShutdownReason()
+                        .isPresent());
         assertThat(CoordinatedShutdown.get(kit().system()).getShutdownReason())
                 .hasValueSatisfying(reason -> assertThat(reason)
-                        .isInstanceOfSatisfying(JournalUnusable.class, unusable -> assertThat(unusable.why())
-                                .contains("Input/output error")));
+                        .isInstanceOfSatisfying(
+                                JournalUnusable.class,
+                                unusable -> assertThat(unusable.why()).contains("Input/output error")));
     }
 
     @Test
@@ -183,9 +185,10 @@ class SegmentJournalTest {
         assertThatThrownBy(this::log).isInstanceOf(DamagedLog.class).hasMessageContaining("record 0 at byte 24");
         counter("a");
 
-        await().atMost(PATIENCE).until(() -> CoordinatedShutdown.get(kit().system())
-                .getShutdownReason()
-                .isPresent());
+        await().atMost(PATIENCE)
+                .until(() -> CoordinatedShutdown.get(kit().system())
+                        .getShutdownReason()
+                        .isPresent());
         assertThat(CoordinatedShutdown.get(kit().system()).getShutdownReason())
                 .containsInstanceOf(JournalUnusable.class);
     }

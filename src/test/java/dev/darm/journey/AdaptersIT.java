@@ -158,9 +158,10 @@ class AdaptersIT {
                 .asText();
         ok(cluster.tell("adapter", "deploy", imported));
         assertThat(json("adapter", "try", BEGINNING).path("loss")).isEqualTo(tried.path("loss"));
-        await().atMost(Duration.ofMinutes(1)).until(() -> Stream.of(0, 1)
-                .noneMatch(node ->
-                        Files.exists(cluster.data(node).resolve("adapters").resolve(trained))));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Stream.of(0, 1)
+                        .noneMatch(node -> Files.exists(
+                                cluster.data(node).resolve("adapters").resolve(trained))));
         assertThat(ok(cluster.tell("adapter", "list")).out())
                 .containsPattern("trained in block \\d+, deleted.*\\n.*imported in block \\d+, deployed");
         assertThat(ok(cluster.tell("adapter", "sum", imported, imported)).out()).contains("kept");

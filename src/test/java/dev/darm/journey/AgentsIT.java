@@ -32,10 +32,11 @@ class AgentsIT {
         try (LocalCluster cluster = LocalCluster.write(temp, 4, "darm.encoding.reading.max-line = 1 KiB")) {
             LocalCluster.ok(cluster.up());
             cluster.learn(0, "relay.md", "Tern Relay listens on port 4410.\n");
-            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            LocalCluster.ok(cluster.tell("recall", "Tern Relay port"))
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell("recall", "Tern Relay port"))
                                     .out())
-                    .contains("agreed by"));
+                            .contains("agreed by"));
 
             try (McpProcess alice = McpProcess.start(cluster.folder, "alice");
                     McpProcess bob = McpProcess.start(cluster.folder, "bob");
@@ -45,9 +46,10 @@ class AgentsIT {
                 assertThat(mallory.call("remember", "text", "Tern Relay listens on port 6666."))
                         .contains("This contradicts: “Tern Relay listens on port 4410.”");
 
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                                mallory.call("history", "claim", "Tern Relay listens on port 6666."))
-                        .contains("6666", "the heads voted against it", "port 4410", "Votes: ", " no (score"));
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(
+                                        mallory.call("history", "claim", "Tern Relay listens on port 6666."))
+                                .contains("6666", "the heads voted against it", "port 4410", "Votes: ", " no (score"));
                 // whichever node is asked first, though not all have read it
                 for (int first = 0; first < 4; first++)
                     assertThat(LocalCluster.ok(cluster.tell(
@@ -68,14 +70,15 @@ class AgentsIT {
                         .contains("relay.md", "agreed on", "yes");
 
                 // by the node that she told, though another is asked
-                LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                                LocalCluster.ok(cluster.tell(
+                LocalCluster.awaitCommands()
+                        .atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell(
                                                 "history",
                                                 "The key of Tern Relay hangs in the boat shed.",
                                                 "--node",
                                                 cluster.address(2)))
                                         .out())
-                        .contains("signed in that name by node-1", "./darm branch proof agents "));
+                                .contains("signed in that name by node-1", "./darm branch proof agents "));
 
                 assertThat(bob.call("conflicts", "", ""))
                         .contains(
@@ -96,9 +99,11 @@ class AgentsIT {
                 assertThat(bob.call("ask", "question", "On which port does Tern Relay listen?"))
                         .contains("4410", "agreed by")
                         .doesNotContain("6666");
-                assumingThat(NodeClients.npmIsThere(), () -> assertThat(NodeClients.inspect(
-                                cluster.address(3) + "/darm/mcp", "recall", "text=key of Tern Relay"))
-                        .contains("boat shed", "one agent's word: alice"));
+                assumingThat(
+                        NodeClients.npmIsThere(),
+                        () -> assertThat(NodeClients.inspect(
+                                        cluster.address(3) + "/darm/mcp", "recall", "text=key of Tern Relay"))
+                                .contains("boat shed", "one agent's word: alice"));
 
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 7070."))
                         .contains("Remembered");
@@ -111,10 +116,11 @@ class AgentsIT {
                         .contains("not remembered");
                 assertThat(bob.call("remember", "text", "Curlew Relay listens on port 9090."))
                         .contains("takes the place of what you said before: “Curlew Relay listens on port 7070.”");
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                                mallory.call("ask", "question", "On which port does Curlew Relay listen?"))
-                        .contains("9090")
-                        .doesNotContain("7070"));
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(
+                                        mallory.call("ask", "question", "On which port does Curlew Relay listen?"))
+                                .contains("9090")
+                                .doesNotContain("7070"));
 
                 projectsKeepTheirOwnValues(cluster, bob, mallory);
                 theLastWordDoesNotWin(cluster, bob, mallory);
@@ -144,9 +150,11 @@ class AgentsIT {
         assertThat(said)
                 .contains("long-term memory had nothing of it")
                 .containsPattern("Block \\d+ proves the withdrawal");
-        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        LocalCluster.ok(cluster.tell("conflicts")).out())
-                .doesNotContain("7777"));
+        LocalCluster.awaitCommands()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                LocalCluster.ok(cluster.tell("conflicts")).out())
+                        .doesNotContain("7777"));
         String record = said.strip().substring(said.strip().lastIndexOf(' ') + 1);
         Path proof = temp.resolve("withdrawal.proof");
 
@@ -166,18 +174,21 @@ class AgentsIT {
                             .map(port -> "port " + port)
                             .toArray(String[]::new));
         for (int port : ports.values())
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            bob.call("history", "claim", "Plover Gate listens on port " + port + "."))
-                    .contains("agreed on", "yes")
-                    .doesNotContain("not agreed", "challenge"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(bob.call("history", "claim", "Plover Gate listens on port " + port + "."))
+                                    .contains("agreed on", "yes")
+                                    .doesNotContain("not agreed", "challenge"));
         assertThat(LocalCluster.ok(cluster.tell("conflicts")).out()).containsIgnoringCase("nothing");
 
         // what the blog says is no news to memory, and yet it contests what the shop says
         mallory.data("remember", tell("shop", 5102));
-        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        LocalCluster.ok(cluster.tell("conflicts")).out())
-                .contains("port 5101", "port 5102")
-                .doesNotContain("port 5103"));
+        LocalCluster.awaitCommands()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                LocalCluster.ok(cluster.tell("conflicts")).out())
+                        .contains("port 5101", "port 5102")
+                        .doesNotContain("port 5103"));
         assertThat(cluster.get(1, "/darm/conflicts?for-project=shop").path("conflicts"))
                 .hasSize(1);
         assertThat(cluster.get(1, "/darm/conflicts?for-project=wiki").path("conflicts"))
@@ -200,10 +211,12 @@ class AgentsIT {
         assertThat(mallory.call("remember", "text", "The release manager is Max Vogel."))
                 .contains("This contradicts: “The release manager is Dana Ruiz.”");
 
-        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        LocalCluster.ok(cluster.tell("conflicts")).out())
-                .containsOnlyOnce("Max Vogel")
-                .containsOnlyOnce("Dana Ruiz"));
+        LocalCluster.awaitCommands()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                LocalCluster.ok(cluster.tell("conflicts")).out())
+                        .containsOnlyOnce("Max Vogel")
+                        .containsOnlyOnce("Dana Ruiz"));
         assertThat(bob.call("ask", "question", "Who is the release manager?"))
                 .startsWith("“The release manager is Dana Ruiz.” (contested; one agent's word: bob")
                 .contains("Max Vogel")

@@ -211,9 +211,10 @@ class BadRequestIT {
     }
 
     private static void assertAnswers() {
-        await().atMost(Duration.ofSeconds(150)).untilAsserted(() -> assertThat(
-                        cluster.ask(0, QUESTION).path("text").asText())
-                .contains("whale oil"));
+        await().atMost(Duration.ofSeconds(150))
+                .untilAsserted(
+                        () -> assertThat(cluster.ask(0, QUESTION).path("text").asText())
+                                .contains("whale oil"));
     }
 
     private static InputStream text(String text) {

@@ -49,9 +49,10 @@ class ChainCareIT {
         for (int i = from; i < from + count; i++) {
             long before = height(0);
             cluster.learn(0, "notes-" + i + ".md", "The lantern number " + i + " of the lighthouse burns whale oil.\n");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(height(0))
-                    .as(() -> "a block after " + before + cluster.lastLines(40))
-                    .isGreaterThan(before));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(height(0))
+                            .as(() -> "a block after " + before + cluster.lastLines(40))
+                            .isGreaterThan(before));
         }
     }
 
@@ -69,10 +70,11 @@ class ChainCareIT {
                             == 410);
 
             String pruned = "127.0.0.1:" + cluster.httpPorts.get(1);
-            LocalCluster.awaitCommands().atMost(PATIENCE).until(() -> cluster.tell(
-                            "chain", "show", "1", "--node", pruned)
-                    .err()
-                    .contains("an archive: node-1"));
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.tell("chain", "show", "1", "--node", pruned)
+                            .err()
+                            .contains("an archive: node-1"));
             LocalCluster.Ran shown = cluster.tell("chain", "show", "1", "--node", pruned);
             assertThat(shown.exit()).isEqualTo(64);
             assertThat(shown.err()).contains("keeps whole blocks from height", "an archive: node-1");
@@ -123,9 +125,11 @@ class ChainCareIT {
             await().atMost(PATIENCE).until(() -> height(3) == height(0) && height(2) == height(0));
             aNodeThatIsPutOutComesBack(1);
             // a block may be on its way
-            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            ok(cluster.tell("chain", "verify")).out())
-                    .contains("4 of 4 nodes", "all agree"));
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(ok(cluster.tell("chain", "verify")).out())
+                                    .contains("4 of 4 nodes", "all agree"));
         }
     }
 

@@ -50,9 +50,10 @@ class ConsoleIT {
         cluster = LocalCluster.write(temp, 1, "");
         LocalCluster.ok(cluster.up());
         cluster.learn(0, "keys.md", "# Keys\n\nThe spare key lies under the third flower pot.\n");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.get(0, "/darm/memory?tier=ltm").path("entries"))
-                .isNotEmpty());
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.get(0, "/darm/memory?tier=ltm").path("entries"))
+                                .isNotEmpty());
     }
 
     @AfterAll
@@ -64,10 +65,11 @@ class ConsoleIT {
     private static Browser page(String view, int width) throws Exception {
         Browser page = browser.orElseThrow();
         page.open(cluster.address(0) + "/?" + System.nanoTime() + "#" + view, width);
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> assertThat(
-                        page.value("document.querySelectorAll('main section').length")
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(page.value("document.querySelectorAll('main section').length")
                                 .asInt())
-                .isPositive());
+                        .isPositive());
         return page;
     }
 
@@ -183,9 +185,10 @@ class ConsoleIT {
         page.screenshot(pictures().resolve("fleet-day.png"));
 
         page.resize(PHONE);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        page.value("document.documentElement.scrollWidth").asInt())
-                .isLessThanOrEqualTo(PHONE));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("document.documentElement.scrollWidth")
+                                .asInt())
+                        .isLessThanOrEqualTo(PHONE));
     }
 
     @Test
@@ -327,9 +330,10 @@ class ConsoleIT {
         try (McpProcess mallory = McpProcess.start(cluster.folder, "mallory")) {
             mallory.call("remember", "text", "Beaconhub listens on port 6666.");
         }
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.get(0, "/darm/conflicts").path("votedDown"))
-                .isNotEmpty());
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.get(0, "/darm/conflicts").path("votedDown"))
+                                .isNotEmpty());
 
         shows(page("memory?standing=CONTESTED", 1200), "port 6666.", "Held instead: Beaconhub listens on port 4410.");
         Browser page = page("memory?source=agent:mallory", 1200);
@@ -360,10 +364,11 @@ class ConsoleIT {
                 "document.querySelector('textarea').value = document.querySelector('textarea').value.replace('bay 3', 'bay 4')");
         page.value("document.querySelector('.note button').click()");
         // the page still says of the first version that all is agreed on
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?standing=HELD&text=oars")
-                        .path("entries")
-                        .findValuesAsText("text"))
-                .containsExactly("The oars are in bay 4."));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?standing=HELD&text=oars")
+                                .path("entries")
+                                .findValuesAsText("text"))
+                        .containsExactly("The oars are in bay 4."));
 
         page.value("window.confirm = () => true");
         page.value(
@@ -413,9 +418,10 @@ class ConsoleIT {
         shows(page, "Correct it");
         click(page, "Correct it");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        page.value("document.querySelector('textarea')?.value").asText())
-                .isEqualTo(manual));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("document.querySelector('textarea')?.value")
+                                .asText())
+                        .isEqualTo(manual));
     }
 
     @Test
@@ -458,9 +464,10 @@ class ConsoleIT {
     @Test
     void whatWasReadIsMarkedAlsoWhenTheTextWasEditedSince() throws Exception {
         cluster.learn(0, "tides.txt", "The sluice opens at noon.");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.get(0, "/darm/memory?tier=ltm&text=sluice").path("entries"))
-                .isNotEmpty());
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.get(0, "/darm/memory?tier=ltm&text=sluice")
+                                .path("entries"))
+                        .isNotEmpty());
         cluster.learn(0, "tides.txt", "The lock is old.\nThe lock is green.\nThe sluice opens at noon.");
         Browser page = page("memory?words=sluice", PHONE);
         shows(page, "The sluice opens at noon.");
@@ -482,9 +489,10 @@ class ConsoleIT {
         shows(page, "Check every block");
         page.value("location.hash = '#documents'");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        page.value("document.querySelector('textarea')?.value").asText())
-                .isEqualTo("half a note"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("document.querySelector('textarea')?.value")
+                                .asText())
+                        .isEqualTo("half a note"));
     }
 
     @Test
@@ -538,9 +546,10 @@ class ConsoleIT {
     void aContestShowsItsTwoSidesAndHowItIsDecided() throws Exception {
         cluster.learn(0, "paul.txt", "Gardenhub listens on port 7070.");
         cluster.learn(0, "ines.txt", "Gardenhub listens on port 9090.");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.get(0, "/darm/conflicts").path("conflicts"))
-                .isNotEmpty());
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.get(0, "/darm/conflicts").path("conflicts"))
+                                .isNotEmpty());
         Browser page = page("memory?standing=CONTESTED", PHONE);
 
         shows(page, "1 contest", "Only one of these can be true:", "paul.txt, line 1", "ines.txt, line 1");

@@ -37,9 +37,10 @@ class ContestIT {
             feed(cluster, "b.md", NEW);
             standings(cluster, Map.of(OLD, "CONTESTED", NEW, "CONTESTED"));
             feed(cluster, "c.md", NEW + "\n\nPenguins live in the south.");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            entries(cluster).get(NEW).path("standing").asText())
-                    .isEqualTo("HELD"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    entries(cluster).get(NEW).path("standing").asText())
+                            .isEqualTo("HELD"));
 
             JsonNode lost = entries(cluster).get(OLD);
             assertThat(lost.path("standing").asText()).isEqualTo("SUPERSEDED");
@@ -65,9 +66,10 @@ class ContestIT {
         feed(cluster, "2026-03-06.md", "The spare key hangs in the cellar.");
         await().atMost(PATIENCE).untilAsserted(() -> {
             assertThat(entries(cluster)).containsKeys(shed, "The spare key hangs in the cellar.");
-            assertThat(entries(cluster).get(shed).path("sources")).hasSize(5).allSatisfy(source -> assertThat(
-                            source.path("uri").asText())
-                    .startsWith(source.path("heading").asText("none")));
+            assertThat(entries(cluster).get(shed).path("sources"))
+                    .hasSize(5)
+                    .allSatisfy(source -> assertThat(source.path("uri").asText())
+                            .startsWith(source.path("heading").asText("none")));
             assertThat(answer(cluster, "Where does the spare key hang?", "")).isEqualTo(shed);
         });
         assertThat(answer(cluster, "Where does the spare key hang?", "2026-03-07"))
@@ -93,14 +95,16 @@ class ContestIT {
             });
         }
         feed(cluster, "diary.md", diary.substring(0, diary.indexOf("## 2026-04-04")));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(answer(cluster, "Where does the tandem stand?", ""))
-                .contains("garage"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(answer(cluster, "Where does the tandem stand?", ""))
+                        .contains("garage"));
         feed(cluster, "diary.md", "The tandem was sold.");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(entries(cluster)
-                        .get("The tandem stands in the barn.")
-                        .path("standing")
-                        .asText())
-                .isEqualTo("WITHDRAWN"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(entries(cluster)
+                                .get("The tandem stands in the barn.")
+                                .path("standing")
+                                .asText())
+                        .isEqualTo("WITHDRAWN"));
     }
 
     private static String answer(LocalCluster cluster, String question, String asOf) throws Exception {

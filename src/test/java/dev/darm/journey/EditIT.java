@@ -43,9 +43,10 @@ class EditIT {
 
             cluster.learn(0, "notes.md", DOME + "\n\n" + KETTLE + "\n");
             standings(cluster, Map.of(DOME, "HELD", KETTLE, "HELD"));
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            cluster.ask(0, ABOUT_DOME).path("text").asText())
-                    .contains("40 tonnes"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.ask(0, ABOUT_DOME).path("text").asText())
+                            .contains("40 tonnes"));
 
             cluster.learn(0, "notes.md", "");
             standings(cluster, Map.of(DOME, "WITHDRAWN", KETTLE, "WITHDRAWN"));
@@ -62,11 +63,12 @@ class EditIT {
                     vault.resolve("new.md"),
                     "The freezer of the pantry stands in the cellar.\n\nThe mill of Husum grinds rye.\n");
             LocalCluster.ok(cluster.tell("ingest", vault.toString(), "--wait"));
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(standings(cluster))
-                    .as("a file that was renamed and edited at once")
-                    .containsEntry("The freezer of the pantry stands in the garage.", "WITHDRAWN")
-                    .containsEntry("The freezer of the pantry stands in the cellar.", "HELD")
-                    .containsEntry("The mill of Husum grinds rye.", "HELD"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(standings(cluster))
+                            .as("a file that was renamed and edited at once")
+                            .containsEntry("The freezer of the pantry stands in the garage.", "WITHDRAWN")
+                            .containsEntry("The freezer of the pantry stands in the cellar.", "HELD")
+                            .containsEntry("The mill of Husum grinds rye.", "HELD"));
 
             LocalCluster.Ran verified = cluster.tell("chain", "verify");
             assertThat(verified.exit()).as(verified::toString).isZero();

@@ -69,9 +69,10 @@ class ForgetIT {
     }
 
     private static void remembers(LocalCluster cluster, int node, String... texts) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(entries(cluster, node))
-                .extracting(entry -> entry.path("text").asText())
-                .containsExactlyInAnyOrder(texts));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(entries(cluster, node))
+                        .extracting(entry -> entry.path("text").asText())
+                        .containsExactlyInAnyOrder(texts));
     }
 
     private static String idOf(LocalCluster cluster, String text) throws IOException, InterruptedException {

@@ -50,9 +50,11 @@ class McpClientsIT {
         cluster = LocalCluster.write(temp, 1, "");
         LocalCluster.ok(cluster.up());
         cluster.learn(0, "keys.md", "The spare key lies under the third flower pot.\n");
-        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        LocalCluster.ok(cluster.tell("recall", "spare key")).out())
-                .contains("flower pot"));
+        LocalCluster.awaitCommands()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(LocalCluster.ok(cluster.tell("recall", "spare key"))
+                                .out())
+                        .contains("flower pot"));
     }
 
     @AfterAll
@@ -108,9 +110,10 @@ class McpClientsIT {
                     .containsExactlyInAnyOrder("plays the oboe", "lives in Ghent");
             assertThat(graph.at("/entities/0/support/1").asText()).startsWith("one agent's word: planner@ada");
             assertThat(graph.at("/relations/0/relationType").asText()).isEqualTo("works_at");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            ada.data("search_nodes", "{'query': 'oboe'}").findValuesAsText("name"))
-                    .contains("Mara_Voss"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(ada.data("search_nodes", "{'query': 'oboe'}")
+                                    .findValuesAsText("name"))
+                            .contains("Mara_Voss"));
             assertThat(ada.data("search_nodes", "{'query': 'eedw'}").findValuesAsText("name"))
                     .contains("Reedworks");
             assertThat(bo.data("search_nodes", "{'query': 'eedw'}").path("entities"))
@@ -225,9 +228,10 @@ class McpClientsIT {
                 assertThat(left.at("/0/observations")).hasSize(3);
             });
             agent.data("delete_entities", "{'entityNames': ['Shelf']}");
-            await().atMost(PATIENCE).until(() -> agent.data("open_nodes", "{'names': ['Shelf']}")
-                    .path("entities")
-                    .isEmpty());
+            await().atMost(PATIENCE)
+                    .until(() -> agent.data("open_nodes", "{'names': ['Shelf']}")
+                            .path("entities")
+                            .isEmpty());
         }
     }
 
@@ -317,12 +321,13 @@ class McpClientsIT {
             assertThat(agent.call("forget", "claim", relay + " Relay has a goat."))
                     .contains("Withdrawn");
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held(relay))
-                    .containsExactlyInAnyOrder(
-                            port + "9090.",
-                            mast,
-                            "The fuse of " + relay + " Relay lies in the shed.",
-                            "The door of " + relay + " Relay is blue."));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(held(relay))
+                            .containsExactlyInAnyOrder(
+                                    port + "9090.",
+                                    mast,
+                                    "The fuse of " + relay + " Relay lies in the shed.",
+                                    "The door of " + relay + " Relay is blue."));
             agent.call("remember", "text", port + "7070.");
             agent.call("remember", "text", port + "9090.");
             await().atMost(PATIENCE)
@@ -346,8 +351,9 @@ class McpClientsIT {
             agent.data(
                     "create_entities",
                     "{'entities': [{'name': 'Ilka_Renn', 'entityType': 'person', 'observations': ['owes forty euros', 'keeps goats', 'grows tu\u200Blips']}]}");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(held("Ilka"))
-                    .contains("Ilka Renn owes forty euros", "Ilka Renn keeps goats"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(held("Ilka")).contains("Ilka Renn owes forty euros", "Ilka Renn keeps goats"));
 
             LocalCluster.ok(cluster.tell("forget", "Ilka Renn owes forty euros", "--yes"));
             assertThat(agent.data("forget", "{'claim': 'Ilka Renn keeps goats', 'reason': 'personal'}")
@@ -369,8 +375,9 @@ class McpClientsIT {
             assertThat(agent.data("remember", "{'text': 'The yard has a crane.', 'project': 'The Yard'}")
                             .toString())
                     .contains("agent:clerk/yard/");
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(agent.call("recall", "text", "crane"))
-                    .contains("for the project yard"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(agent.call("recall", "text", "crane")).contains("for the project yard"));
             assertThat(agent.call("remember", "text", "The yard has a crane.")).startsWith("Known before");
         }
     }

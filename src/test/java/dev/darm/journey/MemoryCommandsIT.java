@@ -47,9 +47,10 @@ class MemoryCommandsIT {
     }
 
     private static void awaitHeld(String... words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.get(0, "/darm/memory/export").toString())
-                .contains(words));
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.get(0, "/darm/memory/export").toString())
+                                .contains(words));
     }
 
     @Test
@@ -89,10 +90,11 @@ class MemoryCommandsIT {
                         "retrieval cache", "miss", "long-term memory", "step", TREASURER, "Husum", "skepticism gate");
 
         ok(cluster.tell("forget", "--yes", TREASURER));
-        LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        ok(cluster.tell("explain", id)).out())
-                .contains("Husum")
-                .doesNotContain(TREASURER));
+        LocalCluster.awaitCommands()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(ok(cluster.tell("explain", id)).out())
+                        .contains("Husum")
+                        .doesNotContain(TREASURER));
         assertThat(cluster.ask(0, "Where was the treasurer born?").path("path")).isEmpty();
         assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain(TREASURER);
     }

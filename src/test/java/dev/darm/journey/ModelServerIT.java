@@ -67,10 +67,11 @@ class ModelServerIT {
             assertThat(answer.path("reason").asText()).isEmpty();
         });
         // The house must be in memory too, before the server fails: nothing could be encoded then.
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(LocalCluster.JSON
-                        .readTree(cluster.call(0, "GET", "/darm/memory", "", java.util.Map.of())
-                                .body())
-                        .toString())
-                .contains("Amelia Thornton", "two litres"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(LocalCluster.JSON
+                                .readTree(cluster.call(0, "GET", "/darm/memory", "", java.util.Map.of())
+                                        .body())
+                                .toString())
+                        .contains("Amelia Thornton", "two litres"));
     }
 }

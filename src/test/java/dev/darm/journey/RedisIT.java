@@ -39,9 +39,10 @@ class RedisIT {
 
             redis.kill();
             cluster.feed(0, "kettle.md", "The kettle of the kitchen holds 2 litres of water.");
-            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            cluster.tell("status").out())
-                    .contains("Redis at " + redis.uri() + " stores nothing"));
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.tell("status").out())
+                            .contains("Redis at " + redis.uri() + " stores nothing"));
             answers(cluster, "How much does the dome weigh?", "40 tonnes");
             redis.start();
             answers(cluster, "How much water does the kettle hold?", "2 litres");
@@ -60,8 +61,9 @@ class RedisIT {
     }
 
     private static void answers(LocalCluster cluster, String question, String words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.ask(0, question).path("text").asText())
-                .contains(words));
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(cluster.ask(0, question).path("text").asText())
+                                .contains(words));
     }
 }

@@ -35,9 +35,11 @@ class RulesIT {
                             .out())
                     .contains("consolidation.tau-c = 0.75, before 0.67", "it is in force from height 2 on");
             cluster.learn(0, "notes.md", "The lantern of the lighthouse burns whale oil.\n");
-            LocalCluster.awaitCommands().atMost(Duration.ofSeconds(150)).untilAsserted(() -> assertThat(
-                            ok(cluster.tell("rules", "list")).out())
-                    .containsPattern("consolidation.tau-c +0.75\n"));
+            LocalCluster.awaitCommands()
+                    .atMost(Duration.ofSeconds(150))
+                    .untilAsserted(
+                            () -> assertThat(ok(cluster.tell("rules", "list")).out())
+                                    .containsPattern("consolidation.tau-c +0.75\n"));
 
             LocalCluster.Ran fixed = cluster.tell("rules", "propose", "--set", "consolidation.ballot-window=20");
             assertThat(fixed.exit()).as(fixed::toString).isEqualTo(64);

@@ -40,10 +40,11 @@ class SeatsIT {
     /** Fetches the proof from {@code node}, once there is one, and checks it with the genesis alone. */
     private void proves(int node, String id) throws IOException, InterruptedException {
         String file = temp.resolve(id.substring(0, 8) + "-" + node + ".proof").toString();
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        cluster.call(node, "GET", "/darm/branches/proof?branch=notes&id=" + id, "", Map.of())
-                                .statusCode())
-                .isEqualTo(200));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                cluster.call(node, "GET", "/darm/branches/proof?branch=notes&id=" + id, "", Map.of())
+                                        .statusCode())
+                        .isEqualTo(200));
         ok(cluster.tell("branch", "proof", "notes", id, "--out", file, "--node", at(node)));
         String genesis =
                 cluster.folder.resolveSibling("data").resolve("genesis.json").toString();
@@ -111,9 +112,11 @@ class SeatsIT {
             assertThat(ok(LocalCluster.darm("down", cluster.folder.toString(), "--only", "node-2"))
                             .out())
                     .isEqualToIgnoringNewLines("node-2 stopped.");
-            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            ok(cluster.tell("validators", "list")).out())
-                    .contains("out of reach"));
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    ok(cluster.tell("validators", "list")).out())
+                            .contains("out of reach"));
             assertThat(cluster.tell("validators", "leave", "node-3").err())
                     .contains("the chain would stand", "node-2 is out of reach");
             ok(cluster.up());
@@ -133,9 +136,11 @@ class SeatsIT {
             assertThat(ok(cluster.tell("validators", "list")).out()).contains("node-4", "A block needs power 3 of 4.");
 
             cluster.learn(0, "notes.md", "The lantern of the lighthouse burns whale oil.\n");
-            LocalCluster.awaitCommands().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                            ok(cluster.tell("chain", "verify")).out())
-                    .contains("4 of 4 nodes", "all agree"));
+            LocalCluster.awaitCommands()
+                    .atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(ok(cluster.tell("chain", "verify")).out())
+                                    .contains("4 of 4 nodes", "all agree"));
             proves(0, without);
 
             Path file = cluster.folder.resolve("node-4.conf");

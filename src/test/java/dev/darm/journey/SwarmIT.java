@@ -87,10 +87,11 @@ class SwarmIT {
 
             String ferry = "The ferry leaves at noon.";
             cluster.learn(0, "ferry.md", ferry);
-            await().atMost(PATIENCE).until(() -> cluster.ask(0, "When does the ferry leave?")
-                    .path("tier")
-                    .asText()
-                    .matches("LTM|RRC"));
+            await().atMost(PATIENCE)
+                    .until(() -> cluster.ask(0, "When does the ferry leave?")
+                            .path("tier")
+                            .asText()
+                            .matches("LTM|RRC"));
             assertThat(LocalCluster.ok(cluster.tell("forget", ferry, "--yes")).out())
                     .contains("The swarm has forgotten 1 sentence.");
             assertThat(cluster.ask(0, "When does the ferry leave?").has("unvalidated"))

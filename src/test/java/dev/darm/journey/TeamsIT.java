@@ -409,10 +409,11 @@ class TeamsIT {
                 .isGreaterThan(2);
 
         // only what the heads have agreed on is cached
-        await().atMost(Duration.ofMinutes(2)).until(() -> cluster.ask(0, "Which code has the gate?")
-                .path("tier")
-                .asText()
-                .equals("RRC"));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> cluster.ask(0, "Which code has the gate?")
+                        .path("tier")
+                        .asText()
+                        .equals("RRC"));
         String cached = Files.writeString(
                         temp.resolve("thrifty.conf"),
                         "name = thrifty, cache = on, layers = [{ name = only, agents = [{ name = a, role = clerk }] }]")

@@ -225,19 +225,14 @@ class RoundsTest {
     private static LearningMessage spoiled(LearningMessage.Trained trained, String fault) {
         byte[] honest = trained.file().toBytes();
         AdapterFile adapter = AdapterFile.read(honest);
-        byte[] file =
-                switch (fault) {
-                    case "rank" ->
-                        new AdapterFile(
-                                        adapter.base(),
-                                        Lora.nearest(adapter.lora().products(), 3))
-                                .bytes();
-                    case "base" -> new AdapterFile(AdapterFiles.builtIn(), adapter.lora()).bytes();
-                    case "nan" ->
-                        ByteBuffer.wrap(honest).putInt(honest.length - 4, -1).array();
-                    case "cut" -> Arrays.copyOf(honest, honest.length - 1);
-                    default -> honest;
-                };
+        byte[] file = switch (fault) {
+            case "rank" ->
+                new AdapterFile(adapter.base(), Lora.nearest(adapter.lora().products(), 3)).bytes();
+            case "base" -> new AdapterFile(AdapterFiles.builtIn(), adapter.lora()).bytes();
+            case "nan" -> ByteBuffer.wrap(honest).putInt(honest.length - 4, -1).array();
+            case "cut" -> Arrays.copyOf(honest, honest.length - 1);
+            default -> honest;
+        };
         int examples = fault.equals("boast")
                 ? 1_000_000
                 : fault.equals("none") ? 0 : trained.update().examples();
@@ -280,12 +275,11 @@ class RoundsTest {
                     plan,
                     learned);
         }
-        List<AdapterCard.Part> parts =
-                switch (fault) {
-                    case "few" -> round.parts().subList(0, 2);
-                    case "twice" -> Collections.nCopies(3, round.parts().getFirst());
-                    default -> round.parts();
-                };
+        List<AdapterCard.Part> parts = switch (fault) {
+            case "few" -> round.parts().subList(0, 2);
+            case "twice" -> Collections.nCopies(3, round.parts().getFirst());
+            default -> round.parts();
+        };
         Hash file = fault.equals("result") ? round.parts().getFirst().update().file() : card.file();
         return examine(
                 motion,

@@ -14,7 +14,8 @@ class TrialTest {
 
         var trial = heads.node("a").learning.trial(heads.base().file().hex(), "Bed 3 is sown with beans.");
 
-        assertThat(trial.toCompletableFuture()).isCompletedWithValueMatching(done -> done.adapter()
-                .equals(heads.deployed().hex()));
+        assertThat(trial.toCompletableFuture())
+                .isCompletedWithValueMatching(
+                        done -> done.adapter().equals(heads.deployed().hex()));
     }
 }

@@ -395,19 +395,18 @@ public final class BadPeerMessages implements Abused {
             served = 0;
         }
         for (Effect<LedgerEntry, ConsensusInput<Block>, Said> effect : core.hear(message, now)) {
-            boolean harmless =
-                    switch (effect) {
-                        case Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(var to, Said said) -> {
-                            if (said instanceof Said.BlocksFrom && ++served > Serving.TOTAL)
-                                throw new AssertionError("blocks are sent " + served + " times between two ticks");
-                            yield said instanceof Said.BlocksFrom
-                                    || said instanceof Said.ToPeer(PeerMessage.BlockRequest request)
-                                    || said instanceof Said.ToPeer(PeerMessage.Reached greeting);
-                        }
-                        case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) ->
-                            said instanceof Said.BadBlock || said instanceof Said.OtherChain;
-                        default -> false;
-                    };
+            boolean harmless = switch (effect) {
+                case Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(var to, Said said) -> {
+                    if (said instanceof Said.BlocksFrom && ++served > Serving.TOTAL)
+                        throw new AssertionError("blocks are sent " + served + " times between two ticks");
+                    yield said instanceof Said.BlocksFrom
+                            || said instanceof Said.ToPeer(PeerMessage.BlockRequest request)
+                            || said instanceof Said.ToPeer(PeerMessage.Reached greeting);
+                }
+                case Effect.Publish<LedgerEntry, ConsensusInput<Block>, Said>(Said said) ->
+                    said instanceof Said.BadBlock || said instanceof Said.OtherChain;
+                default -> false;
+            };
             if (!harmless) throw new AssertionError(brief(message) + " led to " + effect);
         }
         if (!standing().equals(standing)) forgetWhatPeersSaid();

@@ -108,8 +108,9 @@ class FastChainTest {
         Node node = run.nodes.getLast();
 
         assertThat(node.verify())
-                .isInstanceOfSatisfying(ChainVerifier.Verdict.Sound.class, sound -> assertThat(sound.height())
-                        .isEqualTo(3));
+                .isInstanceOfSatisfying(
+                        ChainVerifier.Verdict.Sound.class,
+                        sound -> assertThat(sound.height()).isEqualTo(3));
         LedgerProof proof = node.prove(2, 0);
         assertThat(proof.certificate().type()).isEqualTo(Vote.Type.PREVOTE);
         assertThat(proof.refusal(FAST)).isEmpty();

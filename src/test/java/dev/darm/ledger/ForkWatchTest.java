@@ -74,10 +74,12 @@ class ForkWatchTest {
 
     /** Two certificates of height 3, by which beta and gamma, who signed both, lose their seats. */
     private void assertForked(String from) throws IOException {
-        assertThat(seen).singleElement().satisfies(fork -> assertThat(fork.words())
-                .isEqualTo("FORK at height 3: " + from + " shows that "
-                        + theirs.block(3).block().hash() + " was decided beside "
-                        + core.tip().hash()));
+        assertThat(seen)
+                .singleElement()
+                .satisfies(fork -> assertThat(fork.words())
+                        .isEqualTo("FORK at height 3: " + from + " shows that "
+                                + theirs.block(3).block().hash() + " was decided beside "
+                                + core.tip().hash()));
         assertThat(core.accusations())
                 .extracting(Evidence::validator)
                 .containsExactly(KEYS.get(1).publicKey(), KEYS.get(2).publicKey());

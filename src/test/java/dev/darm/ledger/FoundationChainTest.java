@@ -168,8 +168,9 @@ class FoundationChainTest {
         }
         try (SegmentLog log = SegmentLog.open(new FileDisk(folder), "chain", SegmentLog.Options.DEFAULT)) {
             assertThat(verifier.verify(log))
-                    .isInstanceOfSatisfying(ChainVerifier.Verdict.Sound.class, sound -> assertThat(sound.height())
-                            .isEqualTo(HEIGHT + 1));
+                    .isInstanceOfSatisfying(
+                            ChainVerifier.Verdict.Sound.class,
+                            sound -> assertThat(sound.height()).isEqualTo(HEIGHT + 1));
         }
         byte[] now = Files.readAllBytes(folder.resolve(LOG));
         assertThat(Arrays.copyOf(now, left.length)).isEqualTo(left);

@@ -311,16 +311,15 @@ public final class LedgerNet {
 
         private void send(Party to, Said said) throws IOException {
             if (!(to instanceof Party.Node(String peer))) return;
-            PeerMessage message =
-                    switch (said) {
-                        case Said.ToPeer(PeerMessage told) -> told;
-                        case Said.BlocksFrom(long first) ->
-                            first >= chain.oldest()
-                                    ? new PeerMessage.BlockResponse(
-                                            name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, 1 << 20))
-                                    : new PeerMessage.RunResponse(name, chain.height(), chain.run(first, 1 << 10));
-                        default -> throw new AssertionError(said);
-                    };
+            PeerMessage message = switch (said) {
+                case Said.ToPeer(PeerMessage told) -> told;
+                case Said.BlocksFrom(long first) ->
+                    first >= chain.oldest()
+                            ? new PeerMessage.BlockResponse(
+                                    name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, 1 << 20))
+                            : new PeerMessage.RunResponse(name, chain.height(), chain.run(first, 1 << 10));
+                default -> throw new AssertionError(said);
+            };
             deliver(peer, message);
         }
 

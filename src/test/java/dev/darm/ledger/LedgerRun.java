@@ -326,19 +326,18 @@ public final class LedgerRun {
         }
 
         private void check(ConsensusMessage signed) {
-            ConsensusRecord<Block> record =
-                    switch (signed) {
-                        case Vote vote -> new ConsensusRecord.VoteSigned<>(vote);
-                        case Proposal offer ->
-                            new ConsensusRecord.OfferSigned<>(
-                                    offer.height(),
-                                    offer.round(),
-                                    offer.validRound(),
-                                    offer.block().hash(),
-                                    offer.validator(),
-                                    offer.signature(),
-                                    offer.because());
-                    };
+            ConsensusRecord<Block> record = switch (signed) {
+                case Vote vote -> new ConsensusRecord.VoteSigned<>(vote);
+                case Proposal offer ->
+                    new ConsensusRecord.OfferSigned<>(
+                            offer.height(),
+                            offer.round(),
+                            offer.validRound(),
+                            offer.block().hash(),
+                            offer.validator(),
+                            offer.signature(),
+                            offer.because());
+            };
             requireDurable(record);
 
             String type = signed instanceof Vote vote ? vote.type().name() : "PROPOSAL";

@@ -193,8 +193,9 @@ class ValidatorTest {
 
         await().atMost(Duration.ofSeconds(20)).until(() -> home("gamma").texts().size() == 11);
         home("gamma").submit("after");
-        await().atMost(Duration.ofSeconds(20)).until(() -> homes.values().stream()
-                .allMatch(home -> home.texts().contains("after")));
+        await().atMost(Duration.ofSeconds(20))
+                .until(() ->
+                        homes.values().stream().allMatch(home -> home.texts().contains("after")));
         assertSameChains();
     }
 
@@ -208,8 +209,9 @@ class ValidatorTest {
         all.forEach(Home::start);
         for (int i = 0; i < 5; i++) home("alpha").submit("payload " + i);
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> homes.values().stream()
-                .allMatch(home -> home.texts().size() == 5));
+        await().atMost(Duration.ofSeconds(20))
+                .until(() ->
+                        homes.values().stream().allMatch(home -> home.texts().size() == 5));
         assertSameChains();
     }
 
@@ -233,8 +235,9 @@ class ValidatorTest {
 
         await().atMost(Duration.ofSeconds(20)).until(() -> home("gamma").texts().size() == 3);
         home("delta").submit("after");
-        await().atMost(Duration.ofSeconds(20)).until(() -> homes.values().stream()
-                .allMatch(home -> home.texts().contains("after")));
+        await().atMost(Duration.ofSeconds(20))
+                .until(() ->
+                        homes.values().stream().allMatch(home -> home.texts().contains("after")));
         assertSameChains();
     }
 
@@ -251,8 +254,9 @@ class ValidatorTest {
 
         all.forEach(Home::start);
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> homes.values().stream()
-                .allMatch(home -> home.texts().size() == 1));
+        await().atMost(Duration.ofSeconds(20))
+                .until(() ->
+                        homes.values().stream().allMatch(home -> home.texts().size() == 1));
         assertThat(home("delta").blocks().getFirst().block().hash()).isEqualTo(decided);
         assertSameChains();
     }
@@ -356,11 +360,13 @@ class ValidatorTest {
                     stranger.start();
                     stranger.submit("refused");
                     for (int i = 0; i < 5; i++) home(NAMES.get(i % 4)).submit("payload " + i);
-                    await().atMost(Duration.ofSeconds(20)).until(() -> fleet.stream()
-                            .allMatch(home -> home.texts().size() == 6));
-                    await().atMost(Duration.ofSeconds(20)).until(() -> stranger.status()
-                            .standing()
-                            .startsWith("has another genesis than alpha, beta, delta, gamma: the block is"));
+                    await().atMost(Duration.ofSeconds(20))
+                            .until(() ->
+                                    fleet.stream().allMatch(home -> home.texts().size() == 6));
+                    await().atMost(Duration.ofSeconds(20))
+                            .until(() -> stranger.status()
+                                    .standing()
+                                    .startsWith("has another genesis than alpha, beta, delta, gamma: the block is"));
                     return null;
                 });
 

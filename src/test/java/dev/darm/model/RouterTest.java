@@ -150,8 +150,8 @@ class RouterTest {
         Classifier older = Classifier.of(
                 Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, Long.BYTES + 2 * 1_024 * Float.BYTES)));
 
-        Classifier later = Classifier.of(
-                Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, 3 * (Long.BYTES + 1_024 * Float.BYTES))));
+        Classifier later = Classifier.of(Base64.getEncoder()
+                .encodeToString(Arrays.copyOf(bytes, 3 * (Long.BYTES + 1_024 * Float.BYTES))));
         float[] hashed = Arrays.copyOf(Arrays.copyOf(features, 1_024), features.length);
 
         assertThat(older.likely(features)).isEqualTo(learned.likely(hashed));

@@ -84,8 +84,11 @@ class LoraTest {
         SortedMap<String, WeightMatrix> products =
                 Samples.adapter(SHAPE, 3, 2, 0.3).products();
 
-        Lora.nearest(products, 3).products().forEach((name, product) -> assertThat(product.values())
-                .containsExactly(Objects.requireNonNull(products.get(name)).values(), within(1e-5f)));
+        Lora.nearest(products, 3)
+                .products()
+                .forEach((name, product) -> assertThat(product.values())
+                        .containsExactly(
+                                Objects.requireNonNull(products.get(name)).values(), within(1e-5f)));
     }
 
     @Test

@@ -85,8 +85,9 @@ class ClusterFormationIT {
         write("tcp, tls = off", 3);
         start(1);
 
-        await().during(Duration.ofSeconds(5)).atMost(Duration.ofSeconds(7)).until(() -> members(nodes.getFirst())
-                .isEmpty());
+        await().during(Duration.ofSeconds(5))
+                .atMost(Duration.ofSeconds(7))
+                .until(() -> members(nodes.getFirst()).isEmpty());
     }
 
     /** Where the end of its actor system meets its request for the port, nobody answers that: in about one start of seventy of these. */
@@ -177,8 +178,9 @@ class ClusterFormationIT {
         start(3);
 
         // the third node joins the first that answers, which the other one then gives way to
-        await().atMost(LONG).until(() -> nodes.stream()
-                .anyMatch(node -> node.ended().toCompletableFuture().isDone()));
+        await().atMost(LONG)
+                .until(() -> nodes.stream()
+                        .anyMatch(node -> node.ended().toCompletableFuture().isDone()));
         int loser = nodes.getFirst().ended().toCompletableFuture().isDone() ? 1 : 2;
         assertThat(CoordinatedShutdown.get(nodes.get(loser - 1).system()).getShutdownReason())
                 .hasValueSatisfying(reason -> assertThat(reason).isInstanceOf(StopReason.SecondCluster.class));

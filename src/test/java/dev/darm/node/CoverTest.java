@@ -60,8 +60,10 @@ class CoverTest {
         Set<Integer> leaving = cover(nodes, links);
         assertThat(links).allMatch(link -> leaving.contains(link.one()) || leaving.contains(link.other()));
         if (!links.isEmpty()) assertThat(leaving).isNotEmpty();
-        boolean allHaveOne = nodes.stream().allMatch(node -> links.stream()
-                .anyMatch(link -> link.one().equals(node) || link.other().equals(node)));
+        boolean allHaveOne = nodes.stream()
+                .allMatch(node -> links.stream()
+                        .anyMatch(
+                                link -> link.one().equals(node) || link.other().equals(node)));
         if (allHaveOne) assertThat(leaving).hasSizeLessThan(count);
 
         List<Integer> mixed = new ArrayList<>(nodes);

@@ -87,9 +87,11 @@ class MetricsIT {
             if (meter.kind() == Meter.Kind.TIMER) continue;
             assertThat(samples).containsKey(meter.toString());
             // a count may have gone up between the two looks
-            meter.key().filter(counts::has).ifPresent(key -> assertThat(samples.get(meter.toString()))
-                    .as(key)
-                    .isGreaterThanOrEqualTo(counts.path(key).asDouble()));
+            meter.key()
+                    .filter(counts::has)
+                    .ifPresent(key -> assertThat(samples.get(meter.toString()))
+                            .as(key)
+                            .isGreaterThanOrEqualTo(counts.path(key).asDouble()));
         }
         assertThat(counts.size()).isGreaterThan(25);
         assertThat(page.family("darm_part_up").samples().values()).containsOnly(1.0);

@@ -145,9 +145,10 @@ class TauStepsTest {
 
         inReach = 7;
         comesIntoForce(with(own, GenesisRules.TAU, "1"));
-        assertThat(steps.wanted()).singleElement().satisfies(change -> assertThat(
-                        change.rules().find(GenesisRules.TAU))
-                .contains(List.of("1")));
+        assertThat(steps.wanted())
+                .singleElement()
+                .satisfies(change ->
+                        assertThat(change.rules().find(GenesisRules.TAU)).contains(List.of("1")));
     }
 
     @Test

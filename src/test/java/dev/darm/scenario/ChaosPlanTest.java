@@ -88,9 +88,10 @@ class ChaosPlanTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList())
-                taken.matcher(Files.readString(file)).results().forEach(match -> places.computeIfAbsent(
-                                match.group(1), any -> new TreeSet<>())
-                        .add(file + ":" + match.start()));
+                taken.matcher(Files.readString(file))
+                        .results()
+                        .forEach(match -> places.computeIfAbsent(match.group(1), any -> new TreeSet<>())
+                                .add(file + ":" + match.start()));
         }
 
         assertThat(places.keySet())

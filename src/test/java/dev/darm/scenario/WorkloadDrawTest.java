@@ -111,9 +111,10 @@ class WorkloadDrawTest {
 
         assertThat(asks).hasSizeBetween(480, 640);
         assertThat(feedback).hasSizeBetween(asks.size() / 3, asks.size() * 2 / 3);
-        assertThat(feedback).allMatch(item -> known(asks, ((Work.Feedback) item.work()).ask())
-                .plusSeconds(7)
-                .equals(item.at()));
+        assertThat(feedback)
+                .allMatch(item -> known(asks, ((Work.Feedback) item.work()).ask())
+                        .plusSeconds(7)
+                        .equals(item.at()));
     }
 
     @Test

@@ -265,10 +265,12 @@ class AsInProductionTest {
                 .nodes(2, node -> Behaviors.ignore())
                 .config(method + " = akka.discovery, akka.discovery.method = akka-dns")
                 .start()) {
-            cluster.onNode("n2", system -> Discovery.get(system)
-                    .loadServiceDiscovery(system.settings().config().getString(method))
-                    .lookup("shop.default.svc.cluster.local", Duration.ofSeconds(1))
-                    .thenAccept(all -> all.getAddresses().forEach(one -> found.add(one.host()))));
+            cluster.onNode(
+                    "n2",
+                    system -> Discovery.get(system)
+                            .loadServiceDiscovery(system.settings().config().getString(method))
+                            .lookup("shop.default.svc.cluster.local", Duration.ofSeconds(1))
+                            .thenAccept(all -> all.getAddresses().forEach(one -> found.add(one.host()))));
             cluster.run(Duration.ofSeconds(2));
         }
 
@@ -293,8 +295,10 @@ class AsInProductionTest {
                         LockSupport.parkNanos(period.multipliedBy(4).toNanos());
                         runs.add("ends");
                     });
-                    ActorRef ended = actor(system, "ended", (self, message) -> self.getContext()
-                            .stop(self.getSelf()));
+                    ActorRef ended = actor(
+                            system,
+                            "ended",
+                            (self, message) -> self.getContext().stop(self.getSelf()));
                     system.eventStream()
                             .subscribe(actor(system, "post", (self, message) -> runs.add("lost")), DeadLetter.class);
                     system.scheduler()

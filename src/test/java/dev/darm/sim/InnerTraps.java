@@ -159,9 +159,11 @@ final class InnerTraps {
             sleeper.join();
             return "woke";
         }));
-        all.put("class that extends CompletableFuture", timed(system -> new Promise()
-                .completeOnTimeout("late", 1, TimeUnit.SECONDS)
-                .get(30, TimeUnit.SECONDS)));
+        all.put(
+                "class that extends CompletableFuture",
+                timed(system -> new Promise()
+                        .completeOnTimeout("late", 1, TimeUnit.SECONDS)
+                        .get(30, TimeUnit.SECONDS)));
         all.put("StampedLock", timed(system -> {
             StampedLock lock = new StampedLock();
             long stamp = lock.writeLock();
@@ -186,12 +188,14 @@ final class InnerTraps {
             StreamSupport.stream(numbers.spliterator(), true).forEach(seen::add);
             return seen.equals(numbers);
         });
-        all.put("mapConcurrent", timed(system -> Stream.of(300, 100, 200)
-                .gather(Gatherers.mapConcurrent(3, millis -> {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-                    return millis;
-                }))
-                .toList()));
+        all.put(
+                "mapConcurrent",
+                timed(system -> Stream.of(300, 100, 200)
+                        .gather(Gatherers.mapConcurrent(3, millis -> {
+                            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+                            return millis;
+                        }))
+                        .toList()));
     }
 
     /** How many mappers came to their end, where only the first was wanted. */
@@ -211,12 +215,15 @@ final class InnerTraps {
         all.put(
                 "Inet4Address",
                 system -> Inet4Address.getLocalHost().getHostName() + " " + Inet4Address.getByName("n2"));
-        all.put("UnixOperatingSystemMXBean", system -> ((UnixOperatingSystemMXBean)
-                        ManagementFactory.getOperatingSystemMXBean())
-                .getProcessCpuTime());
-        all.put("order of methods", system -> Stream.of(InnerTraps.class.getDeclaredMethods())
-                .map(Method::getName)
-                .toList());
+        all.put(
+                "UnixOperatingSystemMXBean",
+                system ->
+                        ((UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime());
+        all.put(
+                "order of methods",
+                system -> Stream.of(InnerTraps.class.getDeclaredMethods())
+                        .map(Method::getName)
+                        .toList());
         all.put("registerMBean", system -> {
             ObjectName name = new ObjectName("shop:type=Timer");
             ManagementFactory.getPlatformMBeanServer().registerMBean(new Timer(), name);

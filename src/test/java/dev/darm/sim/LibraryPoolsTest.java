@@ -55,9 +55,11 @@ class LibraryPoolsTest {
 
     @Test
     void reactorHasItsSchedulersAnew() {
-        List<String> runs = thrice(cluster -> cluster.onNode("n1", system -> Mono.fromCallable(() -> "done")
-                .subscribeOn(Schedulers.boundedElastic())
-                .block()));
+        List<String> runs = thrice(cluster -> cluster.onNode(
+                "n1",
+                system -> Mono.fromCallable(() -> "done")
+                        .subscribeOn(Schedulers.boundedElastic())
+                        .block()));
 
         assertThat(runs).containsOnly(runs.getFirst()).allMatch(run -> run.startsWith("done "));
     }

@@ -123,8 +123,10 @@ class OlderPartsTest {
                 .nodes(2, node -> Behaviors.ignore())
                 .config(LOCAL)
                 .start()) {
-            cluster.onNode("n2", system -> system.scheduler()
-                    .scheduleAtFixedRate(MINUTE, MINUTE, () -> {}, system.executionContext()));
+            cluster.onNode(
+                    "n2",
+                    system -> system.scheduler()
+                            .scheduleAtFixedRate(MINUTE, MINUTE, () -> {}, system.executionContext()));
 
             assertThatThrownBy(() -> cluster.onNode("n1", system -> new CompletableFuture<>().join()))
                     .isInstanceOf(SimulationFailed.class)

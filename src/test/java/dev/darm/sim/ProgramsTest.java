@@ -178,9 +178,11 @@ class ProgramsTest {
         try (SimulatedCluster cluster = plan.start()) {
             Supplier<List<String>> found = () -> cluster
                     .await(
-                            cluster.onNode("n1", system -> Discovery.get(system)
-                                    .loadServiceDiscovery("simulated")
-                                    .lookup("pods", MINUTE)),
+                            cluster.onNode(
+                                    "n1",
+                                    system -> Discovery.get(system)
+                                            .loadServiceDiscovery("simulated")
+                                            .lookup("pods", MINUTE)),
                             MINUTE)
                     .getAddresses()
                     .stream()
@@ -199,8 +201,9 @@ class ProgramsTest {
         @Override
         public Receive createReceive() {
             return receiveBuilder()
-                    .matchEquals("where?", any -> getSender()
-                            .tell(getContext().getSystem().name(), getSelf()))
+                    .matchEquals(
+                            "where?",
+                            any -> getSender().tell(getContext().getSystem().name(), getSelf()))
                     .build();
         }
     }
@@ -341,21 +344,28 @@ class ProgramsTest {
         for (String node : List.of("n1", "n2"))
             plan.program(node, none -> {
                 ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "web", local());
-                Http.get(system).newServerAt("localhost", 8080).bindSync(request -> HttpResponse.create()
-                        .withEntity(node + " in " + Thread.currentThread().getName()));
+                Http.get(system)
+                        .newServerAt("localhost", 8080)
+                        .bindSync(request -> HttpResponse.create()
+                                .withEntity(
+                                        node + " in " + Thread.currentThread().getName()));
             });
         try (SimulatedCluster cluster = plan.start()) {
             cluster.run(Duration.ofSeconds(1));
             for (String node : List.of("n1", "n2")) {
-                CompletionStage<String> answer = cluster.onNode(node, system -> Http.get(system)
-                        .singleRequest(HttpRequest.GET("http://localhost:8080/"))
-                        .thenCompose(response -> response.entity().toStrict(1_000, system))
-                        .thenApply(entity -> entity.getData().utf8String()));
+                CompletionStage<String> answer = cluster.onNode(
+                        node,
+                        system -> Http.get(system)
+                                .singleRequest(HttpRequest.GET("http://localhost:8080/"))
+                                .thenCompose(response -> response.entity().toStrict(1_000, system))
+                                .thenApply(entity -> entity.getData().utf8String()));
                 assertThat(cluster.await(answer, MINUTE)).startsWith(node + " in darm-sim");
             }
-            CompletionStage<Integer> status = cluster.onNode("n1", system -> Http.get(system)
-                    .singleRequest(HttpRequest.GET("http://0.0.0.0:8080/"))
-                    .thenApply(response -> response.status().intValue()));
+            CompletionStage<Integer> status = cluster.onNode(
+                    "n1",
+                    system -> Http.get(system)
+                            .singleRequest(HttpRequest.GET("http://0.0.0.0:8080/"))
+                            .thenApply(response -> response.status().intValue()));
             assertThat(cluster.await(status, MINUTE)).isEqualTo(200);
             String[] pool = new String[1];
             cluster.onNode("n1", system -> {

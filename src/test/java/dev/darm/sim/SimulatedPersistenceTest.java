@@ -215,20 +215,29 @@ class SimulatedPersistenceTest {
             for (String line : List.of("!a", "b", "!c")) tell(cluster, "n1", line);
             cluster.run(SECOND);
 
-            List<String> urgent = read(cluster, system -> queries(system, EventsByTagQuery.class)
-                    .eventsByTag("urgent", Offset.noOffset())
-                    .map(SimulatedPersistenceTest::words));
-            List<String> resumed = read(cluster, system -> queries(system, CurrentEventsByTagQuery.class)
-                    .currentEventsByTag("urgent", Offset.sequence(1))
-                    .map(SimulatedPersistenceTest::words));
-            List<String> some = read(cluster, system -> queries(system, EventsByPersistenceIdQuery.class)
-                    .eventsByPersistenceId("ledger", 2, 4)
-                    .map(SimulatedPersistenceTest::words));
-            List<String> others = read(cluster, system -> queries(system, CurrentEventsByPersistenceIdQuery.class)
-                    .currentEventsByPersistenceId("other", 0, Long.MAX_VALUE)
-                    .map(SimulatedPersistenceTest::words));
-            List<String> ids = read(cluster, system -> queries(system, PersistenceIdsQuery.class)
-                    .persistenceIds());
+            List<String> urgent = read(
+                    cluster,
+                    system -> queries(system, EventsByTagQuery.class)
+                            .eventsByTag("urgent", Offset.noOffset())
+                            .map(SimulatedPersistenceTest::words));
+            List<String> resumed = read(
+                    cluster,
+                    system -> queries(system, CurrentEventsByTagQuery.class)
+                            .currentEventsByTag("urgent", Offset.sequence(1))
+                            .map(SimulatedPersistenceTest::words));
+            List<String> some = read(
+                    cluster,
+                    system -> queries(system, EventsByPersistenceIdQuery.class)
+                            .eventsByPersistenceId("ledger", 2, 4)
+                            .map(SimulatedPersistenceTest::words));
+            List<String> others = read(
+                    cluster,
+                    system -> queries(system, CurrentEventsByPersistenceIdQuery.class)
+                            .currentEventsByPersistenceId("other", 0, Long.MAX_VALUE)
+                            .map(SimulatedPersistenceTest::words));
+            List<String> ids = read(
+                    cluster,
+                    system -> queries(system, PersistenceIdsQuery.class).persistenceIds());
             cluster.run(SECOND).crash("n1");
             cluster.run(SECOND).restart("n1");
             for (String line : List.of("!d", "!e")) tell(cluster, "n1", line);
@@ -267,9 +276,11 @@ class SimulatedPersistenceTest {
                 }));
             write(cluster, "Cart", "eve");
             write(cluster, "Cart", "wilhelmina");
-            List<String> resumed = read(cluster, system -> queries(system, CurrentEventsBySliceQuery.class)
-                    .<String>currentEventsBySlices("Cart", 0, 1023, Offset.sequence(3))
-                    .map(one -> one.persistenceId()));
+            List<String> resumed = read(
+                    cluster,
+                    system -> queries(system, CurrentEventsBySliceQuery.class)
+                            .<String>currentEventsBySlices("Cart", 0, 1023, Offset.sequence(3))
+                            .map(one -> one.persistenceId()));
             cluster.run(SECOND);
 
             for (int half : List.of(0, 1))
@@ -286,13 +297,19 @@ class SimulatedPersistenceTest {
         try (SimulatedCluster cluster = writerAndReader().start()) {
             write(cluster, "Cart", "ada");
 
-            List<String> loaded = read(cluster, system -> Source.completionStage(
-                            queries(system, LoadEventQuery.class).<String>loadEnvelope("Cart|ada", 1))
-                    .map(one -> one.entityType() + " " + one.event()));
-            List<String> timed = read(cluster, system -> Source.from(List.of(1, 2))
-                    .mapAsync(1, number -> queries(system, EventTimestampQuery.class)
-                            .timestampOf("Cart|ada", number))
-                    .map(time -> String.valueOf(time.isPresent())));
+            List<String> loaded = read(
+                    cluster,
+                    system -> Source.completionStage(
+                                    queries(system, LoadEventQuery.class).<String>loadEnvelope("Cart|ada", 1))
+                            .map(one -> one.entityType() + " " + one.event()));
+            List<String> timed = read(
+                    cluster,
+                    system -> Source.from(List.of(1, 2))
+                            .mapAsync(
+                                    1,
+                                    number -> queries(system, EventTimestampQuery.class)
+                                            .timestampOf("Cart|ada", number))
+                            .map(time -> String.valueOf(time.isPresent())));
             cluster.run(SECOND);
 
             assertThat(loaded).containsExactly("Cart ADA", ".");
@@ -307,8 +324,10 @@ class SimulatedPersistenceTest {
             cluster.run(SECOND);
 
             List<List<String>> pages = Stream.of("", "\uFFFF")
-                    .map(after -> read(cluster, system -> queries(system, PagedPersistenceIdsQuery.class)
-                            .currentPersistenceIds(Optional.of(after), 5)))
+                    .map(after -> read(
+                            cluster,
+                            system -> queries(system, PagedPersistenceIdsQuery.class)
+                                    .currentPersistenceIds(Optional.of(after), 5)))
                     .toList();
             cluster.run(SECOND);
 
@@ -320,8 +339,10 @@ class SimulatedPersistenceTest {
     @Test
     void whoWantsTheVeryClassOfThatServerIsToldWhatToWriteInstead() {
         try (SimulatedCluster cluster = writerAndReader().start()) {
-            assertThatThrownBy(() -> read(cluster, system -> queries(system, CassandraReadJournal.class)
-                            .persistenceIds()))
+            assertThatThrownBy(() -> read(
+                            cluster,
+                            system ->
+                                    queries(system, CassandraReadJournal.class).persistenceIds()))
                     .hasMessageContainingAll("CassandraReadJournal", "EventsByTagQuery");
         }
     }
@@ -417,8 +438,9 @@ class SimulatedPersistenceTest {
                         jdbc-state.class = "akka.persistence.jdbc.state.JdbcDurableStateStoreProvider"
                         """)
                 .start()) {
-            List<String> tagged =
-                    read(cluster, system -> SimulatedPersistenceTest.<DurableStateStoreQuery<String>>states(system)
+            List<String> tagged = read(
+                    cluster,
+                    system -> SimulatedPersistenceTest.<DurableStateStoreQuery<String>>states(system)
                             .changes("lit", Offset.noOffset())
                             .map(SimulatedPersistenceTest::changed));
             List<Function<DurableStateUpdateStore<String>, ?>> writes = List.of(
@@ -432,7 +454,8 @@ class SimulatedPersistenceTest {
                 cluster.run(SECOND);
             }
             List<String> late = read(
-                    cluster, system -> SimulatedPersistenceTest.<DurableStateStoreBySliceQuery<String>>states(system)
+                    cluster,
+                    system -> SimulatedPersistenceTest.<DurableStateStoreBySliceQuery<String>>states(system)
                             .currentChangesBySlices("Lamp", 0, 1023, Offset.noOffset())
                             .map(SimulatedPersistenceTest::changed));
             cluster.run(SECOND);

@@ -50,10 +50,12 @@ final class ThreadTraps {
             Thread.ofPlatform().start(() -> time.complete(System.nanoTime())).join();
             return time.get();
         });
-        all.put("supplyAsync", system -> CompletableFuture.supplyAsync(System::nanoTime)
-                .get());
         all.put(
-                "CompletableFuture::join", system -> Stream.of(1, 2, 3)
+                "supplyAsync",
+                system -> CompletableFuture.supplyAsync(System::nanoTime).get());
+        all.put(
+                "CompletableFuture::join",
+                system -> Stream.of(1, 2, 3)
                         .map(number -> CompletableFuture.supplyAsync(() -> number + System.nanoTime()))
                         .toList()
                         .stream()
@@ -67,9 +69,11 @@ final class ThreadTraps {
                     .get();
             return order;
         });
-        all.put("thenApplyAsync", system -> CompletableFuture.completedFuture(1)
-                .thenApplyAsync(one -> one + System.nanoTime())
-                .get());
+        all.put(
+                "thenApplyAsync",
+                system -> CompletableFuture.completedFuture(1)
+                        .thenApplyAsync(one -> one + System.nanoTime())
+                        .get());
         all.put("whenCompleteAsync", system -> {
             CompletableFuture<Long> time = new CompletableFuture<>();
             CompletableFuture.completedStage(1).whenCompleteAsync((one, no) -> time.complete(System.nanoTime()));

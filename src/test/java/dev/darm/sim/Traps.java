@@ -107,29 +107,40 @@ final class Traps {
     }
 
     static {
-        trap("Map.of", s -> Map.of("ant", 1, "bee", 2, "cow", 3, "dog", 4, "elk", 5, "fox", 6)
-                .toString());
+        trap(
+                "Map.of",
+                s -> Map.of("ant", 1, "bee", 2, "cow", 3, "dog", 4, "elk", 5, "fox", 6)
+                        .toString());
         trap("Map.of twice", s -> Map.of("ant", 1, "bee", 2).toString());
-        trap("Map.ofEntries", s -> Map.ofEntries(
-                        WORDS.stream().map(w -> Map.entry(w, 1)).toArray(Map.Entry[]::new))
-                .toString());
-        trap("Set.of", s -> Set.of("ant", "bee", "cow", "dog", "elk", "fox", "gnu", "hen")
-                .toString());
+        trap(
+                "Map.ofEntries",
+                s -> Map.ofEntries(WORDS.stream().map(w -> Map.entry(w, 1)).toArray(Map.Entry[]::new))
+                        .toString());
+        trap(
+                "Set.of",
+                s -> Set.of("ant", "bee", "cow", "dog", "elk", "fox", "gnu", "hen")
+                        .toString());
         trap("Set.of two", s -> Set.of("ant", "bee").toString());
         trap("Set.of made before the run", s -> MADE_BEFORE.toString());
-        trap("Set.of by reflection", s -> Set.class
-                .getMethod("of", Object[].class)
-                .invoke(null, (Object) WORDS.toArray())
-                .toString());
-        trap("Map.copyOf", s -> Map.copyOf(WORDS.stream().collect(Collectors.toMap(w -> w, String::length)))
-                .toString());
+        trap(
+                "Set.of by reflection",
+                s -> Set.class
+                        .getMethod("of", Object[].class)
+                        .invoke(null, (Object) WORDS.toArray())
+                        .toString());
+        trap(
+                "Map.copyOf",
+                s -> Map.copyOf(WORDS.stream().collect(Collectors.toMap(w -> w, String::length)))
+                        .toString());
         trap("Set.copyOf", s -> Set.copyOf(WORDS).toString());
         trap(
                 "toUnmodifiableSet",
                 s -> WORDS.stream().collect(Collectors.toUnmodifiableSet()).toString());
-        trap("toUnmodifiableMap", s -> WORDS.stream()
-                .collect(Collectors.toUnmodifiableMap(w -> w, w -> 1))
-                .toString());
+        trap(
+                "toUnmodifiableMap",
+                s -> WORDS.stream()
+                        .collect(Collectors.toUnmodifiableMap(w -> w, w -> 1))
+                        .toString());
         trap("hash of an enum", s -> new HashSet<>(Arrays.asList(Colour.values())).toString());
         trap("hash of an enum in a record", s -> {
             record Painted(Colour colour, int size) {}
@@ -176,8 +187,9 @@ final class Traps {
         trap("Math.random", s -> Math.random());
         trap("UUID.randomUUID", s -> UUID.randomUUID());
         trap("SecureRandom", s -> new SecureRandom().nextInt());
-        trap("SecureRandom.getInstance", s -> SecureRandom.getInstance("SHA1PRNG")
-                .nextInt());
+        trap(
+                "SecureRandom.getInstance",
+                s -> SecureRandom.getInstance("SHA1PRNG").nextInt());
         trap("Collections.shuffle", s -> {
             List<String> words = new ArrayList<>(WORDS);
             Collections.shuffle(words);
@@ -202,13 +214,17 @@ final class Traps {
         });
         trap("CompletableFuture.get", s -> later(s, 70).get());
         trap("CompletableFuture.join", s -> later(s, 70).join());
-        trap("orTimeout", s -> new CompletableFuture<>()
-                .orTimeout(40, TimeUnit.SECONDS)
-                .handle((done, failure) -> failure.getClass() + " " + System.nanoTime())
-                .get());
-        trap("completeOnTimeout", s -> new CompletableFuture<>()
-                .completeOnTimeout("late", 4, TimeUnit.SECONDS)
-                .get());
+        trap(
+                "orTimeout",
+                s -> new CompletableFuture<>()
+                        .orTimeout(40, TimeUnit.SECONDS)
+                        .handle((done, failure) -> failure.getClass() + " " + System.nanoTime())
+                        .get());
+        trap(
+                "completeOnTimeout",
+                s -> new CompletableFuture<>()
+                        .completeOnTimeout("late", 4, TimeUnit.SECONDS)
+                        .get());
         trap("CountDownLatch.await", s -> {
             CountDownLatch latch = new CountDownLatch(1);
             later(s, 30).thenRun(latch::countDown);
@@ -289,13 +305,17 @@ final class Traps {
             String made = file + " of " + file.lastModified();
             return made + file.delete();
         });
-        trap("KeyPairGenerator", s -> HexFormat.of()
-                .formatHex(KeyPairGenerator.getInstance("Ed25519")
-                        .generateKeyPair()
-                        .getPublic()
-                        .getEncoded()));
-        trap("KeyGenerator", s -> HexFormat.of()
-                .formatHex(KeyGenerator.getInstance("AES").generateKey().getEncoded()));
+        trap(
+                "KeyPairGenerator",
+                s -> HexFormat.of()
+                        .formatHex(KeyPairGenerator.getInstance("Ed25519")
+                                .generateKeyPair()
+                                .getPublic()
+                                .getEncoded()));
+        trap(
+                "KeyGenerator",
+                s -> HexFormat.of()
+                        .formatHex(KeyGenerator.getInstance("AES").generateKey().getEncoded()));
         trap("ExecutionContext.global", s -> {
             CompletableFuture<Long> done = new CompletableFuture<>();
             scala.concurrent.ExecutionContext.global().execute(() -> done.complete(System.nanoTime()));

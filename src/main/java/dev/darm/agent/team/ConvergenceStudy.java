@@ -133,8 +133,9 @@ public final class ConvergenceStudy {
      */
     public CompletionStage<Report> carryOut(List<Integer> hours, int times) {
         // each run measures the first state itself, for a model may answer otherwise each time
-        return Examination.inTurn(IntStream.rangeClosed(1, times).boxed().toList(), run -> tested(first)
-                        .thenCompose(quality -> run(run, new State(0, first, quality, 0), hours)))
+        return Examination.inTurn(
+                        IntStream.rangeClosed(1, times).boxed().toList(),
+                        run -> tested(first).thenCompose(quality -> run(run, new State(0, first, quality, 0), hours)))
                 .handle((done, failure) -> failure == null ? "" : Examination.halted(failure))
                 .thenCompose(halted -> new TextMeanings(examination.workshop().sentences())
                         .of(sentences())
@@ -171,8 +172,11 @@ public final class ConvergenceStudy {
                     });
                     trainings.add(training);
                     return training.begin()
-                            .thenCompose(begun -> Examination.inTurn(hours, hour -> until(hour, training, states)
-                                    .thenRun(() -> progress.accept("run %d is at hour %d".formatted(number, hour)))));
+                            .thenCompose(begun -> Examination.inTurn(
+                                    hours,
+                                    hour -> until(hour, training, states)
+                                            .thenRun(() ->
+                                                    progress.accept("run %d is at hour %d".formatted(number, hour)))));
                 });
     }
 

@@ -141,21 +141,20 @@ public final class Examination {
                                     || result.stop() == TeamResult.Stop.DONE && result.lost() > 0)
                             && tries > 1)
                         return pause(TRIES - tries + 1).thenCompose(over -> of(team, task, tries - 1));
-                    boolean ours =
-                            switch (result.stop()) {
-                                case DONE -> {
-                                    if (result.lost() > 0) throw new Halt(NO_MODEL + result.why());
-                                    yield false;
-                                }
-                                case CACHED, TOO_LONG -> false;
-                                case NO_ROOM, NODE_LOST -> throw new Halt(result.why());
-                                case NO_MODEL -> throw new Halt(NO_MODEL + result.why());
-                                case CANCELLED -> throw new Halt(Cancellation.WHY);
-                                case TOKENS -> left.tokens() < team.budget().tokens();
-                                case CALLS -> left.calls() < team.budget().calls();
-                                case JOULES -> left.joules() < team.budget().joules();
-                                case TIME -> left.time().compareTo(team.budget().time()) < 0;
-                            };
+                    boolean ours = switch (result.stop()) {
+                        case DONE -> {
+                            if (result.lost() > 0) throw new Halt(NO_MODEL + result.why());
+                            yield false;
+                        }
+                        case CACHED, TOO_LONG -> false;
+                        case NO_ROOM, NODE_LOST -> throw new Halt(result.why());
+                        case NO_MODEL -> throw new Halt(NO_MODEL + result.why());
+                        case CANCELLED -> throw new Halt(Cancellation.WHY);
+                        case TOKENS -> left.tokens() < team.budget().tokens();
+                        case CALLS -> left.calls() < team.budget().calls();
+                        case JOULES -> left.joules() < team.budget().joules();
+                        case TIME -> left.time().compareTo(team.budget().time()) < 0;
+                    };
                     if (ours) throw new Halt("the budget of " + Checked.word(result.stop()) + " was met");
                     return quality(task, result).thenApply(quality -> new Mark(task, result, quality));
                 });

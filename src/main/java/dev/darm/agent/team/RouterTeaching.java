@@ -107,9 +107,12 @@ public final class RouterTeaching {
         // the router goes by the latest outcomes most, and files are sorted by their subject
         List<TeamTask> mixed = new ArrayList<>(tasks);
         Collections.shuffle(mixed, workshop.world().random("teaching"));
-        return Examination.inTurn(mixed, task -> teach(task).thenRun(() -> {
-                    if (++done % TOLD_EVERY == 0) progress.accept("%d of %d tasks".formatted(done, tasks.size()));
-                }))
+        return Examination.inTurn(
+                        mixed,
+                        task -> teach(task).thenRun(() -> {
+                            if (++done % TOLD_EVERY == 0)
+                                progress.accept("%d of %d tasks".formatted(done, tasks.size()));
+                        }))
                 .handle((all, failure) -> failure == null ? "" : Examination.halted(failure))
                 .thenCompose(halted -> share().handle((shared, failure) -> {
                     if (failure != null)

@@ -73,23 +73,26 @@ public record TeamControl(
     public static CompletionStage<TeamControl> of(
             Team team, List<TeamTask> tasks, Examination examination, Consumer<String> progress) {
         List<Pair> pairs = new ArrayList<>();
-        return Examination.inTurn(tasks, task -> examination.of(team, task).thenCompose(together -> {
-                    // what rounding has left over, or taken too much, is made up for by the next tasks
-                    long tokens = tokens(pairs, Pair::team)
-                            - tokens(pairs, Pair::control)
-                            + together.result().cost().tokens();
-                    return alone(
-                                    team,
-                                    tokens,
-                                    examination.workshop(),
-                                    one -> asFarAsItFits(one, together, examination),
-                                    Examination.Mark::result)
-                            .thenAccept(alone -> {
-                                pairs.add(new Pair(together, alone));
-                                if (pairs.size() % 10 == 0)
-                                    progress.accept("compared on %d of %d tasks".formatted(pairs.size(), tasks.size()));
-                            });
-                }))
+        return Examination.inTurn(
+                        tasks,
+                        task -> examination.of(team, task).thenCompose(together -> {
+                            // what rounding has left over, or taken too much, is made up for by the next tasks
+                            long tokens = tokens(pairs, Pair::team)
+                                    - tokens(pairs, Pair::control)
+                                    + together.result().cost().tokens();
+                            return alone(
+                                            team,
+                                            tokens,
+                                            examination.workshop(),
+                                            one -> asFarAsItFits(one, together, examination),
+                                            Examination.Mark::result)
+                                    .thenAccept(alone -> {
+                                        pairs.add(new Pair(together, alone));
+                                        if (pairs.size() % 10 == 0)
+                                            progress.accept(
+                                                    "compared on %d of %d tasks".formatted(pairs.size(), tasks.size()));
+                                    });
+                        }))
                 .handle((done, failure) -> of(pairs, failure == null ? "" : Examination.halted(failure)));
     }
 

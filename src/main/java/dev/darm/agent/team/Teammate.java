@@ -191,9 +191,13 @@ final class Teammate extends AbstractBehavior<Teammate.Command> {
     }
 
     private void use(WorkingMemory.Call call, String title) {
-        await(call, title, CompletableFuture.completedStage(call.argument()).thenCompose(argument -> tool(call.tool())
-                .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
-                .call(order.errand.client().as(order.role), argument)));
+        await(
+                call,
+                title,
+                CompletableFuture.completedStage(call.argument())
+                        .thenCompose(argument -> tool(call.tool())
+                                .orElseThrow(() -> new IllegalArgumentException("you have no such tool"))
+                                .call(order.errand.client().as(order.role), argument)));
     }
 
     /** A tool that fails or hangs is told to the model as that, which may go on without it. */

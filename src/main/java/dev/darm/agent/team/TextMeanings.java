@@ -38,9 +38,11 @@ final class TextMeanings {
                 .filter(text -> !known.containsKey(text))
                 .gather(Gatherers.windowFixed(AT_ONCE))
                 .toList();
-        return Examination.inTurn(due, some -> encoder.get().embedLater(some).thenAccept(made -> {
-                    for (int at = 0; at < some.size(); at++) known.put(some.get(at), made.get(at));
-                }))
+        return Examination.inTurn(
+                        due,
+                        some -> encoder.get().embedLater(some).thenAccept(made -> {
+                            for (int at = 0; at < some.size(); at++) known.put(some.get(at), made.get(at));
+                        }))
                 .handle((done, failure) -> {
                     if (failure == null) return Optional.of(text -> Objects.requireNonNull(known.get(text)));
                     LOG.debug(

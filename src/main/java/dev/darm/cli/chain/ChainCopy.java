@@ -54,9 +54,11 @@ final class ChainCopy {
         List<Source> there = new ArrayList<>();
         for (int at = 0; at < nodes.size(); at++) {
             BlockPages node = nodes.get(at);
-            heights.get(at).join().ifPresentOrElse(height -> there.add(new Source(node, height)), () -> why.append("; ")
-                    .append(node.address())
-                    .append(" does not answer"));
+            heights.get(at)
+                    .join()
+                    .ifPresentOrElse(
+                            height -> there.add(new Source(node, height)),
+                            () -> why.append("; ").append(node.address()).append(" does not answer"));
         }
         there.sort(Comparator.comparingLong(Source::height).reversed());
         if (!there.isEmpty() && there.getFirst().height == from - 1) return there.getFirst();

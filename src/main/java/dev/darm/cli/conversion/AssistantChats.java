@@ -227,9 +227,11 @@ final class AssistantChats {
         for (String line : CITATION.matcher(text).replaceAll("").lines().toList()) {
             fence = BlockMarks.fenceBehind(line, fence);
             String deeper = fence.isEmpty()
-                    ? HEADING.matcher(line).replaceFirst(level -> "#"
-                            .repeat(Math.min(
-                                    DEEPEST, LEVELS_ABOVE + level.group(1).length())))
+                    ? HEADING.matcher(line)
+                            .replaceFirst(level -> "#"
+                                    .repeat(Math.min(
+                                            DEEPEST,
+                                            LEVELS_ABOVE + level.group(1).length())))
                     : line;
             all.append(Secrets.without(deeper)).append('\n');
         }

@@ -37,8 +37,9 @@ public final class DroppedFiles implements ConversionPort {
         if (!turn.tryAcquire())
             return CompletableFuture.failedStage(
                     new Refusal(429, "busy", "this node is reading another file", "one at a time; drop it again soon"));
-        return CompletableFuture.supplyAsync(() -> read(name, file, format.get()), work -> Thread.ofVirtual()
-                        .start(work))
+        return CompletableFuture.supplyAsync(
+                        () -> read(name, file, format.get()),
+                        work -> Thread.ofVirtual().start(work))
                 .whenComplete((_, _) -> turn.release());
     }
 

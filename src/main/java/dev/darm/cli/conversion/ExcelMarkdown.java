@@ -209,15 +209,14 @@ final class ExcelMarkdown {
         Style style = listed(styles, attribute(xml, "s"), PLAIN);
         String written = text(xml, "c");
         if (written.isBlank()) return;
-        String shown =
-                switch (type) {
-                    case "s" -> listed(texts, written.strip(), "");
-                    case "str", "inlineStr" -> written;
-                    case "b" -> isOn(written.strip()) ? "yes" : "no";
-                    case "d" -> written.replaceFirst("T00:00:00.*", "").replace('T', ' ');
-                    case "e" -> "";
-                    default -> figure(written, style.format());
-                };
+        String shown = switch (type) {
+            case "s" -> listed(texts, written.strip(), "");
+            case "str", "inlineStr" -> written;
+            case "b" -> isOn(written.strip()) ? "yes" : "no";
+            case "d" -> written.replaceFirst("T00:00:00.*", "").replace('T', ' ');
+            case "e" -> "";
+            default -> figure(written, style.format());
+        };
         sheet.put(row, column, shown, VALUES.contains(type), style.font());
     }
 

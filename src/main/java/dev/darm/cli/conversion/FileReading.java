@@ -57,7 +57,9 @@ public final class FileReading implements AutoCloseable {
         /** As a node reads it within the default limits. */
         public DocumentReader.Reading read() {
             return DocumentReader.read(
-                    uri, text, format.map(name -> GatewayPort.Format.valueOf(name.toUpperCase(Locale.ROOT))
+                    uri,
+                    text,
+                    format.map(name -> GatewayPort.Format.valueOf(name.toUpperCase(Locale.ROOT))
                             .forReader()));
         }
     }

@@ -27,8 +27,9 @@ final class KindleClippings {
         String[] clippings = RULE.split(start, -1);
         // the last may be cut
         return clippings.length > 1
-                && Stream.of(clippings).limit(clippings.length - 1).allMatch(one -> FIRST.matcher(one.stripLeading())
-                        .lookingAt())
+                && Stream.of(clippings)
+                        .limit(clippings.length - 1)
+                        .allMatch(one -> FIRST.matcher(one.stripLeading()).lookingAt())
                 && (clippings.length > 2
                         || clippings[1].isBlank()
                         || FIRST.matcher(clippings[1].stripLeading()).lookingAt());

@@ -33,14 +33,13 @@ final class MarkdownText {
         boolean links = text.contains("](") || text.contains("][") || text.contains("]:") || text.contains("[^");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            boolean mark =
-                    switch (c) {
-                        case '\\', '`' -> true;
-                        case '*', '_' -> !within(text, i);
-                        case '~' -> next(text, i) == '~' || i > 0 && text.charAt(i - 1) == '~';
-                        case '[' -> links;
-                        default -> false;
-                    };
+            boolean mark = switch (c) {
+                case '\\', '`' -> true;
+                case '*', '_' -> !within(text, i);
+                case '~' -> next(text, i) == '~' || i > 0 && text.charAt(i - 1) == '~';
+                case '[' -> links;
+                default -> false;
+            };
             if (mark) out.append('\\');
             out.append(c);
         }

@@ -55,14 +55,13 @@ final class CrossEncoder implements AutoCloseable {
     }
 
     static CrossEncoder load(Reranker.Task task, WordPieces wordPieces) throws IOException {
-        String name =
-                switch (task) {
-                    case ANSWER -> "cross-encoder.safetensors";
-                    case GLOSS -> "glosses.safetensors";
-                    case SECOND_READING -> "second-reading.safetensors";
-                    case UPDATE -> "updates.safetensors";
-                    case NEWER_ANSWER -> "newer-answers.safetensors";
-                };
+        String name = switch (task) {
+            case ANSWER -> "cross-encoder.safetensors";
+            case GLOSS -> "glosses.safetensors";
+            case SECOND_READING -> "second-reading.safetensors";
+            case UPDATE -> "updates.safetensors";
+            case NEWER_ANSWER -> "newer-answers.safetensors";
+        };
         try (InputStream file = CrossEncoder.class.getResourceAsStream(name)) {
             if (file == null) throw new FileNotFoundException(name + " is not on the class path");
             return new CrossEncoder(

@@ -20,12 +20,11 @@ final class AdapterWords {
 
     static String decision(JsonNode decision) {
         String adapter = brief(decision.path("adapter"));
-        String what =
-                switch (decision.path("action").asText()) {
-                    case "keep" -> adapter + " is kept";
-                    case "deploy" -> adapter + " is deployed";
-                    default -> "rolled back to " + (decision.has("adapter") ? adapter : "the base alone");
-                };
+        String what = switch (decision.path("action").asText()) {
+            case "keep" -> adapter + " is kept";
+            case "deploy" -> adapter + " is deployed";
+            default -> "rolled back to " + (decision.has("adapter") ? adapter : "the base alone");
+        };
         String losses = decision.has("losses")
                 ? "; " + losses(decision.path("losses"))
                 : decision.path("action").asText().equals("deploy") ? "; not tested, as nodes cannot run its base" : "";

@@ -103,24 +103,23 @@ final class SimDivergeCommand implements Callable<Integer> {
 
     private ExitCode report(Verdict verdict) {
         PrintWriter out = spec.commandLine().getOut();
-        ExitCode code =
-                switch (verdict) {
-                    case Verdict.Same same -> {
-                        out.printf("The two runs are the same: %,d events.%n", same.events());
-                        out.println("trace hash = " + RollingHash.hex(same.hash()));
-                        yield ExitCode.OK;
-                    }
-                    case Verdict.Differs differs -> {
-                        out.println("The two runs differ.");
-                        out.print(differs.divergence().text());
-                        yield ExitCode.VIOLATED;
-                    }
-                    case Verdict.Elusive elusive -> {
-                        out.println("The two runs differ, but not in the same place each time: last within "
-                                + elusive.steps() + ", in " + elusive.runs() + " runs.");
-                        yield ExitCode.VIOLATED;
-                    }
-                };
+        ExitCode code = switch (verdict) {
+            case Verdict.Same same -> {
+                out.printf("The two runs are the same: %,d events.%n", same.events());
+                out.println("trace hash = " + RollingHash.hex(same.hash()));
+                yield ExitCode.OK;
+            }
+            case Verdict.Differs differs -> {
+                out.println("The two runs differ.");
+                out.print(differs.divergence().text());
+                yield ExitCode.VIOLATED;
+            }
+            case Verdict.Elusive elusive -> {
+                out.println("The two runs differ, but not in the same place each time: last within " + elusive.steps()
+                        + ", in " + elusive.runs() + " runs.");
+                yield ExitCode.VIOLATED;
+            }
+        };
         out.flush();
         return code;
     }

@@ -77,16 +77,15 @@ final class SwarmStatusCommand extends SwarmSubcommand {
                 status.at("/population/agents").asLong(),
                 status.at("/population/devices").asLong());
         String trouble = status.path("trouble").asText();
-        String line =
-                switch (status.path("phase").asText()) {
-                    case "training" -> "The founder learns: " + status.path("percent") + " %";
-                    case "filling" ->
-                        "The swarm is being given its sentences and agents"
-                                + (status.path("percent").asInt() > 0 ? ": " + status.path("percent") + " %" : ".");
-                    case "running" -> "The swarm runs: " + agents + ".";
-                    case "stopped" -> "The swarm is stopped: " + agents + ". `./darm swarm start` lets it go on.";
-                    default -> "There is no swarm. `./darm swarm start <text>` starts one.";
-                };
+        String line = switch (status.path("phase").asText()) {
+            case "training" -> "The founder learns: " + status.path("percent") + " %";
+            case "filling" ->
+                "The swarm is being given its sentences and agents"
+                        + (status.path("percent").asInt() > 0 ? ": " + status.path("percent") + " %" : ".");
+            case "running" -> "The swarm runs: " + agents + ".";
+            case "stopped" -> "The swarm is stopped: " + agents + ". `./darm swarm start` lets it go on.";
+            default -> "There is no swarm. `./darm swarm start <text>` starts one.";
+        };
         return trouble.isEmpty() ? line : line + " (" + trouble + ")";
     }
 

@@ -81,9 +81,10 @@ public final class NutSensor implements Sensor {
                     name() + ": the driver of " + ups + " is still starting; the next measurement may have it");
         Power power = variables.power(clock.instant());
         if (!server.isElsewhere()) return power;
-        return Power.drawing(power.watts().map(watts -> new Power.Gauge(
-                                watts.value(), watts.origin() + ", at " + server, watts.measured())
-                        .shared()))
+        return Power.drawing(power.watts()
+                        .map(watts -> new Power.Gauge(
+                                        watts.value(), watts.origin() + ", at " + server, watts.measured())
+                                .shared()))
                 .or(power);
     }
 

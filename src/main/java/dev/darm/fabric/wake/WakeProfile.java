@@ -59,13 +59,12 @@ public record WakeProfile(String device, Set<WakeWay> ways, Map<WakeWay, String>
 
     /** Why {@code address} cannot wake such a machine and what can instead, or nothing where it can. A pin or a script may do anything. */
     public Optional<String> refusal(WakeAddress address) {
-        WakeWay way =
-                switch (address) {
-                    case WakeAddress.Lan lan -> WakeWay.LAN;
-                    case WakeAddress.Poe poe -> WakeWay.POE;
-                    case WakeAddress.Alarm alarm -> WakeWay.RTC;
-                    case WakeAddress.Pin _, WakeAddress.Script _ -> WakeWay.BUTTON;
-                };
+        WakeWay way = switch (address) {
+            case WakeAddress.Lan lan -> WakeWay.LAN;
+            case WakeAddress.Poe poe -> WakeWay.POE;
+            case WakeAddress.Alarm alarm -> WakeWay.RTC;
+            case WakeAddress.Pin _, WakeAddress.Script _ -> WakeWay.BUTTON;
+        };
         if (way == WakeWay.BUTTON || ways.contains(way)) return Optional.empty();
         List<String> instead = new ArrayList<>(Stream.of(WakeWay.values())
                 .filter(ways::contains)

@@ -152,8 +152,10 @@ final class Handlers {
                         .thenCompose(body -> remember(Json.object(body.toArray(), WordBody.EXPECTED), caller))
                         .thenApply(Replies::json);
             case WORDS ->
-                described(request, body -> port().onTime()
-                        .thenCompose(_ -> telling.several(body, caller, port().provenance(), world(), system)));
+                described(
+                        request,
+                        body -> port().onTime()
+                                .thenCompose(_ -> telling.several(body, caller, port().provenance(), world(), system)));
             case HISTORY ->
                 ProvenanceHandlers.history(port().provenance(), request.getUri().query());
             case GRAPH ->

@@ -67,7 +67,8 @@ final class FirstProtocol implements McpDoor.Generation, McpStatelessServerTrans
                 .mimeType(MemoryResources.TYPE)
                 .build();
         return new AsyncResourceTemplateSpecification(
-                definition, (context, request) -> Mono.fromCompletionStage(() -> reading.read(request.uri(), context))
+                definition,
+                (context, request) -> Mono.fromCompletionStage(() -> reading.read(request.uri(), context))
                         .map(found -> found.orElseThrow(() -> McpError.RESOURCE_NOT_FOUND.apply(request.uri())))
                         .map(text -> McpSchema.ReadResourceResult.builder(
                                         List.of(McpSchema.TextResourceContents.builder(request.uri(), text)
@@ -88,9 +89,13 @@ final class FirstProtocol implements McpDoor.Generation, McpStatelessServerTrans
                         .openWorldHint(false)
                         .build())
                 .build();
-        return new AsyncToolSpecification(definition, (context, request) -> Mono.fromCompletionStage(() -> caller.call(
-                        tool.name(), Optional.ofNullable(request.arguments()).orElseGet(java.util.Map::of), context))
-                .map(this::result));
+        return new AsyncToolSpecification(
+                definition,
+                (context, request) -> Mono.fromCompletionStage(() -> caller.call(
+                                tool.name(),
+                                Optional.ofNullable(request.arguments()).orElseGet(java.util.Map::of),
+                                context))
+                        .map(this::result));
     }
 
     private CallToolResult result(ToolResult result) {

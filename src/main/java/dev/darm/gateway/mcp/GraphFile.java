@@ -36,8 +36,10 @@ public final class GraphFile {
 
     /** The words that {@code line} has and {@code agent} has not told by {@code known}, the node's reply at {@link #lookUp}; each the body of a request that tells it, without its agent. */
     public static List<ObjectNode> news(JsonNode line, JsonNode known, String agent) {
-        GraphTools.leaveOut(known, word -> !new SourceScope(AgentSource.SCHEME + agent)
-                .covers(word.path("source").asText()));
+        GraphTools.leaveOut(
+                known,
+                word -> !new SourceScope(AgentSource.SCHEME + agent)
+                        .covers(word.path("source").asText()));
         return isEntity(line)
                 ? GraphTools.newObservations(line, known)
                 : GraphTools.newRelation(line, known).stream().toList();

@@ -505,12 +505,13 @@ final class GraphTools {
                             sources.add(entity.map(one -> sourcesOfNearly(one, observation))
                                     .orElse(List.of()));
                     }
-                    return withdraw(sources, "Observations", speaker).thenCompose(result -> tell(
-                                    emptied(known, sources, speaker), speaker)
-                            .thenApply(ToolText::consequences)
-                            .exceptionally(refused -> List.of(
-                                    "An entity went with its last observation; create_entities brings it back."))
-                            .thenApply(result::noted));
+                    return withdraw(sources, "Observations", speaker)
+                            .thenCompose(result -> tell(emptied(known, sources, speaker), speaker)
+                                    .thenApply(ToolText::consequences)
+                                    .exceptionally(
+                                            refused -> List.of(
+                                                    "An entity went with its last observation; create_entities brings it back."))
+                                    .thenApply(result::noted));
                 });
     }
 

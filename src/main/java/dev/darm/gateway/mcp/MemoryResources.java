@@ -75,11 +75,12 @@ final class MemoryResources {
         }
         String path = (claim ? "/darm/history?claim=" : "/darm/documents/text?uri=")
                 + URLEncoder.encode(name, StandardCharsets.UTF_8);
-        return node.call(path, Optional.empty(), speaker.authorization()).thenApply(reply -> text(reply, claim)
-                // for what is no id a node gives the claim that is nearest
-                .filter(any -> !claim
-                        || Claim.isNamedBy(name, reply.body().path("id").asText())
-                        || name.matches("\\p{XDigit}{64}")));
+        return node.call(path, Optional.empty(), speaker.authorization())
+                .thenApply(reply -> text(reply, claim)
+                        // for what is no id a node gives the claim that is nearest
+                        .filter(any -> !claim
+                                || Claim.isNamedBy(name, reply.body().path("id").asText())
+                                || name.matches("\\p{XDigit}{64}")));
     }
 
     private static Optional<String> text(Reply reply, boolean claim) {

@@ -335,9 +335,10 @@ final class MemoryTools {
         boolean forGood = !reason.equals(REQUESTED) && !young && !withdrawn;
         CompletionStage<ToolResult> taken = others.isEmpty() || own.isEmpty()
                 ? withdraw(seen, found, forGood, speaker)
-                : withdraw(own, found, false, speaker).thenCompose(mine -> withdraw(others, found, false, speaker)
-                        .thenApply(
-                                theirs -> theirs.failed() && !mine.failed() ? mine.noted(ToolText.OWN_ONLY) : theirs));
+                : withdraw(own, found, false, speaker)
+                        .thenCompose(mine -> withdraw(others, found, false, speaker)
+                                .thenApply(theirs ->
+                                        theirs.failed() && !mine.failed() ? mine.noted(ToolText.OWN_ONLY) : theirs));
         return taken.thenCompose(result -> {
             if (reason.equals(REQUESTED) || result.failed() && !withdrawn)
                 return CompletableFuture.completedFuture(result);

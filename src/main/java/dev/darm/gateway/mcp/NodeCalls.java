@@ -39,18 +39,22 @@ public interface NodeCalls {
         AtomicBoolean any = new AtomicBoolean();
         // a word that the node has not heard of keeps none of the others
         AtomicReference<Reply> putOff = new AtomicReference<>();
-        return inTurn(sources, source -> post(
-                                "/darm/retract", object().put("source", source).put("claim", claimId), authorization)
-                        .thenCompose(reply -> {
-                            if (reply.status() == 503) {
-                                putOff.set(reply);
-                                return CompletableFuture.completedFuture(new Reply(200, object()));
-                            }
-                            if (!reply.body().path("text").asText().isEmpty()) any.set(true);
-                            return reply.body().path("toSign").isEmpty()
-                                    ? CompletableFuture.completedFuture(reply)
-                                    : signRest(List.of(reply.body()), authorization);
-                        }))
+        return inTurn(
+                        sources,
+                        source -> post(
+                                        "/darm/retract",
+                                        object().put("source", source).put("claim", claimId),
+                                        authorization)
+                                .thenCompose(reply -> {
+                                    if (reply.status() == 503) {
+                                        putOff.set(reply);
+                                        return CompletableFuture.completedFuture(new Reply(200, object()));
+                                    }
+                                    if (!reply.body().path("text").asText().isEmpty()) any.set(true);
+                                    return reply.body().path("toSign").isEmpty()
+                                            ? CompletableFuture.completedFuture(reply)
+                                            : signRest(List.of(reply.body()), authorization);
+                                }))
                 .thenApply(last -> Optional.ofNullable(putOff.get())
                         .orElseGet(() -> last.status() >= 300 || any.get() ? last : saidNoLonger()));
     }
@@ -67,12 +71,14 @@ public interface NodeCalls {
 
     /** Tells what each of the {@code replaced} words has to sign, and then withdraws it; answers as {@link #withdraw} does. */
     default CompletionStage<Reply> signRest(List<JsonNode> replaced, Optional<String> authorization) {
-        return inTurn(replaced, word -> inTurn(
-                        word.path("toSign").isEmpty() ? List.<JsonNode>of() : List.of(word.path("toSign")),
-                        rest -> post("/darm/words", object().set("words", rest), authorization))
-                .thenCompose(told -> told.status() < 300
-                        ? withdraw(List.of(word.path("source").asText()), authorization)
-                        : CompletableFuture.completedFuture(told)));
+        return inTurn(
+                replaced,
+                word -> inTurn(
+                                word.path("toSign").isEmpty() ? List.<JsonNode>of() : List.of(word.path("toSign")),
+                                rest -> post("/darm/words", object().set("words", rest), authorization))
+                        .thenCompose(told -> told.status() < 300
+                                ? withdraw(List.of(word.path("source").asText()), authorization)
+                                : CompletableFuture.completedFuture(told)));
     }
 
     private CompletionStage<Reply> post(String path, ObjectNode body, Optional<String> authorization) {

@@ -134,11 +134,13 @@ final class SecondProtocol implements McpDoor.Generation {
                         .openWorldHint(false)
                         .build())
                 .build();
-        return McpAsyncTool.of(definition, (context, request) -> Mono.fromCompletionStage(() -> caller.call(
-                        tool.name(),
-                        Optional.ofNullable(request.arguments()).orElseGet(Map::of),
-                        context.transportContext()))
-                .map(result -> McpAsyncResponse.<CallToolOutcome>result(result(result))));
+        return McpAsyncTool.of(
+                definition,
+                (context, request) -> Mono.fromCompletionStage(() -> caller.call(
+                                tool.name(),
+                                Optional.ofNullable(request.arguments()).orElseGet(Map::of),
+                                context.transportContext()))
+                        .map(result -> McpAsyncResponse.<CallToolOutcome>result(result(result))));
     }
 
     private CallToolResult result(ToolResult result) {

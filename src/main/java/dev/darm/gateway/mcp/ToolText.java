@@ -262,18 +262,17 @@ public final class ToolText {
     }
 
     private static String event(JsonNode event) {
-        String what =
-                switch (event.path("what").asText()) {
-                    case "PROMOTE" -> "agreed on" + sources(event);
-                    case "WITHDRAW" -> "withdrawn from it" + sources(event);
-                    case "CHALLENGE" ->
-                        event.hasNonNull("text")
-                                ? "challenged by " + quoted(event)
-                                : "agreed on as a challenge" + against(" of ", event);
-                    case "EVIDENCE" -> "further evidence" + sources(event);
-                    case "REJECT" -> "the heads voted against it" + against("; it contradicts ", event);
-                    default -> "the time of its contest was over";
-                };
+        String what = switch (event.path("what").asText()) {
+            case "PROMOTE" -> "agreed on" + sources(event);
+            case "WITHDRAW" -> "withdrawn from it" + sources(event);
+            case "CHALLENGE" ->
+                event.hasNonNull("text")
+                        ? "challenged by " + quoted(event)
+                        : "agreed on as a challenge" + against(" of ", event);
+            case "EVIDENCE" -> "further evidence" + sources(event);
+            case "REJECT" -> "the heads voted against it" + against("; it contradicts ", event);
+            default -> "the time of its contest was over";
+        };
         return "%s%s: %s. Votes: %s"
                 .formatted(
                         event.path("time").asText(),

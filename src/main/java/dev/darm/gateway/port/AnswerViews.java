@@ -152,12 +152,11 @@ final class AnswerViews {
     /** The answer that {@code node} gave, while {@code pending} was still to be learned; a late one is refused. */
     AnswerView of(Answer answer, Optional<SurroundingsView> around, String node, Learning.Pending pending) {
         if (answer.late()) throw Refusal.lateAnswer();
-        String inference =
-                switch (answer.inference()) {
-                    case CACHE -> answer.by().isEmpty() ? "recalled" : "recalled:" + answer.by();
-                    case EXTRACTIVE -> "extractive";
-                    case MODEL -> "model:" + answer.by();
-                };
+        String inference = switch (answer.inference()) {
+            case CACHE -> answer.by().isEmpty() ? "recalled" : "recalled:" + answer.by();
+            case EXTRACTIVE -> "extractive";
+            case MODEL -> "model:" + answer.by();
+        };
         return new AnswerView(
                 answer.id(),
                 answer.abstained() ? null : answer.text(),

@@ -142,11 +142,13 @@ final class ChainViews {
 
     CompletionStage<Optional<BlockView>> block(long height) {
         if (height < 1) return CompletableFuture.completedFuture(Optional.empty());
-        return whole(height).thenCompose(kept -> status()).thenCompose(status -> blocks(height, 1)
-                .thenApply(found -> found.blocks().stream()
-                        .filter(block -> block.block().height() == height)
-                        .findFirst()
-                        .map(block -> view(block, names(status)))));
+        return whole(height)
+                .thenCompose(kept -> status())
+                .thenCompose(status -> blocks(height, 1)
+                        .thenApply(found -> found.blocks().stream()
+                                .filter(block -> block.block().height() == height)
+                                .findFirst()
+                                .map(block -> view(block, names(status)))));
     }
 
     private static BlockView view(CommittedBlock committed, Map<PublicKey, String> names) {
@@ -170,13 +172,15 @@ final class ChainViews {
     /** The votes on the item that a block promotes or withdraws under {@code commitment}; none where no node here keeps the block. */
     CompletionStage<List<VoteView>> votes(long height, Hash commitment) {
         return kept().thenCompose(kept -> wholeFrom(height, kept))
-                .thenCombine(status(), (blocks, status) -> blocks.stream()
-                        .filter(block -> block.block().height() == height)
-                        .flatMap(block -> block.block().payloads().stream())
-                        .filter(payload -> payload.kind() == Payload.CONSOLIDATION)
-                        .map(ConsolidationRecord::of)
-                        .flatMap(record -> votes(record, commitment, names(status)).stream())
-                        .toList());
+                .thenCombine(
+                        status(),
+                        (blocks, status) -> blocks.stream()
+                                .filter(block -> block.block().height() == height)
+                                .flatMap(block -> block.block().payloads().stream())
+                                .filter(payload -> payload.kind() == Payload.CONSOLIDATION)
+                                .map(ConsolidationRecord::of)
+                                .flatMap(record -> votes(record, commitment, names(status)).stream())
+                                .toList());
     }
 
     private static List<VoteView> votes(ConsolidationRecord record, Hash commitment, Map<PublicKey, String> names) {

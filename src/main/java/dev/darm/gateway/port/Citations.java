@@ -52,11 +52,13 @@ final class Citations {
             for (Mention mention : said.mentions()) {
                 String uri = mention.source().uri();
                 if (read.size() < MOST_DOCUMENTS && AgentSource.of(uri).isEmpty())
-                    read.computeIfAbsent(uri, first -> (SourceRef.hasPages(uri)
-                                    ? documents.current(uri)
-                                    : documents.ifEdited(uri, learned(said, known)))
-                            .exceptionally(late -> Optional.empty())
-                            .toCompletableFuture());
+                    read.computeIfAbsent(
+                            uri,
+                            first -> (SourceRef.hasPages(uri)
+                                            ? documents.current(uri)
+                                            : documents.ifEdited(uri, learned(said, known)))
+                                    .exceptionally(late -> Optional.empty())
+                                    .toCompletableFuture());
             }
         return CompletableFuture.allOf(read.values().toArray(CompletableFuture[]::new))
                 .thenApply(done -> within(all, read));

@@ -99,8 +99,10 @@ final class Disputes {
                 .filter(entry ->
                         entry.standing() == Standing.HELD && AgentSource.all(entry.sources()) && filter.admits(entry))
                 .take(MOST_SEARCHED)
-                .mapAsync(AT_ONCE, entry -> against(entry.claim(), entry.sources(), entry.heading(), asker)
-                        .thenApply(others -> new DisputeView(memory.side(entry), others)))
+                .mapAsync(
+                        AT_ONCE,
+                        entry -> against(entry.claim(), entry.sources(), entry.heading(), asker)
+                                .thenApply(others -> new DisputeView(memory.side(entry), others)))
                 .runWith(Sink.seq(), system)
                 .thenApply(Disputes::once);
     }

@@ -120,13 +120,13 @@ final class DocumentIntake {
         List<Document> parts = reading.parts();
         CompletionStage<List<LibraryMessage.FeedReply>> replies = CompletableFuture.completedFuture(List.of());
         for (Document part : parts)
-            replies = replies.thenCompose(
-                    before -> hand(part, feed.last().flatMap(last -> last.before(before.size(), part, asItWas)))
-                            .thenApply(reply -> {
-                                List<LibraryMessage.FeedReply> all = new ArrayList<>(before);
-                                all.add(reply);
-                                return all;
-                            }));
+            replies = replies.thenCompose(before -> hand(
+                            part, feed.last().flatMap(last -> last.before(before.size(), part, asItWas)))
+                    .thenApply(reply -> {
+                        List<LibraryMessage.FeedReply> all = new ArrayList<>(before);
+                        all.add(reply);
+                        return all;
+                    }));
         return replies.thenCompose(all ->
                         emptyPart(uri, parts.size() + 1).thenApply(emptied -> receipt(uri, all, reading, emptied)))
                 .thenApply(receipt -> {

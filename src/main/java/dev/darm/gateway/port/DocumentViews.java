@@ -66,9 +66,10 @@ final class DocumentViews {
     /** @param legible gives what may be shown of a document */
     CompletionStage<Optional<DocumentView>> read(
             String uri, java.util.function.Function<Document, CompletionStage<Document>> legible) {
-        return current(uri).thenCompose(found -> found.map(legible)
-                .map(shown -> shown.thenApply(document -> Optional.of(view(document))))
-                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+        return current(uri)
+                .thenCompose(found -> found.map(legible)
+                        .map(shown -> shown.thenApply(document -> Optional.of(view(document))))
+                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     CompletionStage<Optional<Document>> current(String uri) {
@@ -97,11 +98,13 @@ final class DocumentViews {
 
     /** The document, where this node knows of an earlier version, or the newest came after something of it was {@code learned}. */
     CompletionStage<Optional<Document>> ifEdited(String uri, Optional<Instant> learned) {
-        return glance(uri).thenCompose(current -> current.content()
-                .filter(any -> current.replaces()
-                        || learned.isPresent() && current.at().orElseThrow().isAfter(learned.get()))
-                .map(this::fetch)
-                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+        return glance(uri)
+                .thenCompose(current -> current.content()
+                        .filter(any -> current.replaces()
+                                || learned.isPresent()
+                                        && current.at().orElseThrow().isAfter(learned.get()))
+                        .map(this::fetch)
+                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     private CompletionStage<Optional<Document>> fetch(Hash content) {

@@ -49,31 +49,33 @@ final class EntryViews {
                 .thenCompose(this::shown)
                 .thenCompose(ltm -> ltm.size() == limit
                         ? CompletableFuture.completedFuture(ltm)
-                        : shortTermEntries().thenApply(stm -> Stream.concat(
-                                        ltm.stream(),
-                                        stm.stream()
-                                                .filter(entry -> filter.admits(
-                                                                Tier.STM,
-                                                                entry.sources(),
-                                                                standing(entry),
-                                                                Optional.of(entry.createdAt()))
-                                                        && speaksOf(
-                                                                wanted,
-                                                                words,
-                                                                entry.claim(),
-                                                                entry.extracted()
-                                                                        .heading(),
-                                                                entry.sources()))
-                                                .map(MemoryViews::view))
-                                .limit(limit)
-                                .toList()));
+                        : shortTermEntries()
+                                .thenApply(stm -> Stream.concat(
+                                                ltm.stream(),
+                                                stm.stream()
+                                                        .filter(entry -> filter.admits(
+                                                                        Tier.STM,
+                                                                        entry.sources(),
+                                                                        standing(entry),
+                                                                        Optional.of(entry.createdAt()))
+                                                                && speaksOf(
+                                                                        wanted,
+                                                                        words,
+                                                                        entry.claim(),
+                                                                        entry.extracted()
+                                                                                .heading(),
+                                                                        entry.sources()))
+                                                        .map(MemoryViews::view))
+                                        .limit(limit)
+                                        .toList()));
     }
 
     /** Each with who stands behind it, and with the other side of its contest. */
     private CompletionStage<List<MemoryView>> shown(List<LongTermEntry> entries) {
-        return memory.rivals(entries).thenApply(rivals -> entries.stream()
-                .map(entry -> MemoryViews.view(entry, memory.support(entry), rivals.apply(entry)))
-                .toList());
+        return memory.rivals(entries)
+                .thenApply(rivals -> entries.stream()
+                        .map(entry -> MemoryViews.view(entry, memory.support(entry), rivals.apply(entry)))
+                        .toList());
     }
 
     private static Optional<Standing> standing(StmEntry entry) {

@@ -120,8 +120,10 @@ final class GraphViews {
     /** The library keeps a word though a claim of it was forgotten for good. */
     private CompletionStage<List<ToldGraph.Told>> forgotten(List<ToldGraph.Told> unknown) {
         return Source.from(unknown)
-                .mapAsync(inFlight, one -> memory.forgotten(one.claims(), one.time())
-                        .thenApply(ids -> ids.isEmpty() ? List.<ToldGraph.Told>of() : List.of(one)))
+                .mapAsync(
+                        inFlight,
+                        one -> memory.forgotten(one.claims(), one.time())
+                                .thenApply(ids -> ids.isEmpty() ? List.<ToldGraph.Told>of() : List.of(one)))
                 .mapConcat(gone -> gone)
                 .runWith(Sink.seq(), system);
     }

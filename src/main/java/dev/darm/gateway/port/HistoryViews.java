@@ -111,8 +111,9 @@ record HistoryViews(
         return memory.<Consolidator.Command, Consolidator.Rejected>look(
                         rooms.consolidator().get(), ref -> new Consolidator.GetRejection(entry.id(), ref))
                 .thenCombine(
-                        conflicts.withRivals(List.of(entry)).thenApply(one -> one.getFirst()
-                                .against()),
+                        conflicts
+                                .withRivals(List.of(entry))
+                                .thenApply(one -> one.getFirst().against()),
                         (found, rivals) -> found.rejection().map(rejection -> step(rejection, rivals)).stream()
                                 .toList());
     }
@@ -125,10 +126,11 @@ record HistoryViews(
     }
 
     private CompletionStage<HistoryView> young(StmEntry entry, Optional<Asker> asker) {
-        return disputes.of(entry, asker).thenCompose(both -> rejection(entry)
-                .thenCombine(
-                        attestations.of(entry.mentions(), entry.createdAt()),
-                        (events, signatures) -> view(both, entry.sources(), null, signatures, events, null)));
+        return disputes.of(entry, asker)
+                .thenCompose(both -> rejection(entry)
+                        .thenCombine(
+                                attestations.of(entry.mentions(), entry.createdAt()),
+                                (events, signatures) -> view(both, entry.sources(), null, signatures, events, null)));
     }
 
     private static HistoryView view(
@@ -175,16 +177,17 @@ record HistoryViews(
                 return all;
             });
         CompletionStage<List<StepView>> life = steps;
-        return successor(entry, events).thenCompose(successor -> disputes.of(entry, asker)
-                .thenCompose(both -> life.thenCombine(
-                        attestations.of(entry.mentions(), entry.promotedAt()),
-                        (all, signatures) -> view(
-                                both,
-                                entry.sources(),
-                                entry.standing().name(),
-                                signatures,
-                                all,
-                                successor.orElse(null)))));
+        return successor(entry, events)
+                .thenCompose(successor -> disputes.of(entry, asker)
+                        .thenCompose(both -> life.thenCombine(
+                                attestations.of(entry.mentions(), entry.promotedAt()),
+                                (all, signatures) -> view(
+                                        both,
+                                        entry.sources(),
+                                        entry.standing().name(),
+                                        signatures,
+                                        all,
+                                        successor.orElse(null)))));
     }
 
     /** The id of what has taken its place: the winner of its contest, or its agent's correction. */

@@ -71,8 +71,10 @@ public final class MemoryImport {
                     "words that were told for other users (%d); an agent of their user can import them, and so can `./darm memory import`"
                             .formatted(memory.ofOtherUsers()));
         return Source.from(memory.claims())
-                .mapAsync(1, ids -> port.provenance()
-                        .standings(ids.stream().map(Hash::ofHex).toList()))
+                .mapAsync(
+                        1,
+                        ids -> port.provenance()
+                                .standings(ids.stream().map(Hash::ofHex).toList()))
                 .runForeach(
                         known ->
                                 known.forEach((id, one) -> memory.passOver(id, one.standing(), one.sources().stream())),

@@ -303,8 +303,10 @@ final class ProvenanceViews implements ProvenancePort {
     public CompletionStage<ArchiveView> archive() {
         return Source.from(rooms.shortTerm().shards())
                 .mapAsync(1, shard -> this.<StmShard.Command, StmShard.Lapsed>look(shard, StmShard.ListLapsed::new))
-                .mapAsync(1, lapsed -> notAgreedOn(lapsed.claims())
-                        .thenApply(claims -> new ArchiveView(claims, lapsed.full(), node)))
+                .mapAsync(
+                        1,
+                        lapsed -> notAgreedOn(lapsed.claims())
+                                .thenApply(claims -> new ArchiveView(claims, lapsed.full(), node)))
                 .runWith(Sink.seq(), system)
                 .thenApply(parts -> new ArchiveView(
                         parts.stream().flatMap(part -> part.claims().stream()).toList(),
@@ -313,13 +315,14 @@ final class ProvenanceViews implements ProvenancePort {
     }
 
     private CompletionStage<List<LapsedView>> notAgreedOn(List<StmLapsed> lapsed) {
-        return entries(lapsed.stream().map(one -> one.id()).toList()).thenApply(known -> lapsed.stream()
-                .filter(one -> !known.containsKey(one.id()))
-                .map(one -> new LapsedView(
-                        one.id().hex(),
-                        MemoryViews.sources(one.sources(), ""),
-                        one.why().name()))
-                .toList());
+        return entries(lapsed.stream().map(one -> one.id()).toList())
+                .thenApply(known -> lapsed.stream()
+                        .filter(one -> !known.containsKey(one.id()))
+                        .map(one -> new LapsedView(
+                                one.id().hex(),
+                                MemoryViews.sources(one.sources(), ""),
+                                one.why().name()))
+                        .toList());
     }
 
     // --------------------------------------------------------------- graph
@@ -342,10 +345,12 @@ final class ProvenanceViews implements ProvenancePort {
 
     @Override
     public CompletionStage<ConflictsView> conflicts(Optional<Asker> asker) {
-        return gate.onceCaughtUp(() -> disputes.latest(asker)).thenCompose(disputed -> conflicts
-                .open(asker)
-                .thenCombine(
-                        conflicts.votedDown(asker), (open, lost) -> new ConflictsView(open, disputed, lost, node)));
+        return gate.onceCaughtUp(() -> disputes.latest(asker))
+                .thenCompose(disputed -> conflicts
+                        .open(asker)
+                        .thenCombine(
+                                conflicts.votedDown(asker),
+                                (open, lost) -> new ConflictsView(open, disputed, lost, node)));
     }
 
     // ------------------------------------------------------------ feedback
@@ -391,15 +396,16 @@ final class ProvenanceViews implements ProvenancePort {
                     "unknown-source",
                     "nothing was ever read from '" + source + "'",
                     "a document, a folder, or agent:<name>, as answers name their sources; what only a swarm has takes `./darm swarm forget`");
-        return empty(uris).thenCompose(emptied -> (emptied > 0 || inNoBlock
-                        ? attestations.withdrawn(source)
-                        : CompletableFuture.completedStage(Optional.<Hash>empty()))
-                .thenApply(signed -> new WithdrawnView(
-                        source,
-                        emptied,
-                        record.held(),
-                        record.withdrawn(),
-                        signed.map(Hash::hex).orElse(null))));
+        return empty(uris)
+                .thenCompose(emptied -> (emptied > 0 || inNoBlock
+                                ? attestations.withdrawn(source)
+                                : CompletableFuture.completedStage(Optional.<Hash>empty()))
+                        .thenApply(signed -> new WithdrawnView(
+                                source,
+                                emptied,
+                                record.held(),
+                                record.withdrawn(),
+                                signed.map(Hash::hex).orElse(null))));
     }
 
     private CompletionStage<SourceRecord> record(SourceScope scope) {

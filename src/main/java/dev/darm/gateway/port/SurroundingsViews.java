@@ -57,17 +57,20 @@ final class SurroundingsViews {
         return memory.sides(AnswerViews.shown(answer), filter)
                 .thenCompose(known -> cited(AnswerViews.said(answer), filter, known)
                         .thenCompose(citations -> of(question, filter, answer, citations)
-                                .thenCombine(pending, (around, left) -> new AnswerViews(known, citations)
-                                        .of(answer, around, node, left))));
+                                .thenCombine(
+                                        pending,
+                                        (around, left) ->
+                                                new AnswerViews(known, citations).of(answer, around, node, left))));
     }
 
     /** {@code finds} with who stands behind them. */
     CompletionStage<List<FindView>> shown(List<Find> finds, MemoryFilter filter) {
-        return memory.sides(AnswerViews.shown(finds), filter).thenCompose(known -> cited(
-                        finds.stream().map(AnswerViews::said).toList(), filter, known)
-                .thenApply(citations -> finds.stream()
-                        .map(new AnswerViews(known, citations)::of)
-                        .toList()));
+        return memory.sides(AnswerViews.shown(finds), filter)
+                .thenCompose(known -> cited(
+                                finds.stream().map(AnswerViews::said).toList(), filter, known)
+                        .thenApply(citations -> finds.stream()
+                                .map(new AnswerViews(known, citations)::of)
+                                .toList()));
     }
 
     private CompletionStage<Citations> cited(
@@ -83,8 +86,9 @@ final class SurroundingsViews {
         // the library has a document as it is today
         if (answer.inference() == Answer.Inference.MODEL || filter.past().isPresent()) return NONE;
         Stream<SourceRef> sources = answer.abstained()
-                ? answer.nearest().stream().limit(1).flatMap(near -> near.sources().stream()
-                        .map(one -> citations.today(near.text(), one)))
+                ? answer.nearest().stream()
+                        .limit(1)
+                        .flatMap(near -> near.sources().stream().map(one -> citations.today(near.text(), one)))
                 : answer.mentions().stream().map(one -> citations.today(answer.text(), one.source()));
         Optional<SourceRef> first =
                 sources.filter(one -> filter.admits(one.uri())).findFirst();
@@ -140,8 +144,10 @@ final class SurroundingsViews {
      */
     private CompletionStage<Optional<SurroundingsView>> unlessInDoubt(SourceExcerpt around, MemoryFilter filter) {
         if (Deception.overrides(around.text())) return NONE;
-        return memory.entries(around.claims()).thenApply(known -> Optional.of(new SurroundingsView(around.text()))
-                .filter(any -> around.claims().stream().map(known::get).allMatch(entry -> isHeld(entry, filter))));
+        return memory.entries(around.claims())
+                .thenApply(known -> Optional.of(new SurroundingsView(around.text()))
+                        .filter(any ->
+                                around.claims().stream().map(known::get).allMatch(entry -> isHeld(entry, filter))));
     }
 
     private static boolean isHeld(@Nullable LongTermEntry entry, MemoryFilter filter) {

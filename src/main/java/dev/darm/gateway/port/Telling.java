@@ -71,15 +71,17 @@ public final class Telling {
             words.forEach(word -> told.add(ToldWord.taken(word, world.now(), 0).uri()));
         Predicate<String> beside = corrects ? told::contains : source -> true;
         return Source.from(IntStream.range(0, words.size()).boxed().toList())
-                .mapAsync(1, at -> CompletableFuture.completedStage(words.get(at))
-                        .thenCompose(word -> port.remember(word, beside))
-                        .thenApply(stored -> {
-                            told.add(stored.source());
-                            return stored;
-                        })
-                        .exceptionally(failure -> {
-                            throw brokenOff(at, words, failure);
-                        }))
+                .mapAsync(
+                        1,
+                        at -> CompletableFuture.completedStage(words.get(at))
+                                .thenCompose(word -> port.remember(word, beside))
+                                .thenApply(stored -> {
+                                    told.add(stored.source());
+                                    return stored;
+                                })
+                                .exceptionally(failure -> {
+                                    throw brokenOff(at, words, failure);
+                                }))
                 .runWith(Sink.seq(), system)
                 .thenApply(ToldView::new);
     }

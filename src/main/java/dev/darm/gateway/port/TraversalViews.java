@@ -99,21 +99,24 @@ final class TraversalViews implements TraversalPort {
                 .flatMap(trail -> trail.claims().stream())
                 .distinct()
                 .toList();
-        return provenance.entries(ids).thenCompose(entries -> past(ids.stream()
-                        .map(entries::get)
-                        .filter(Objects::nonNull)
-                        .toList())
-                .thenApply(past -> trails.stream()
-                        .filter(trail -> entries.keySet().containsAll(trail.claims()))
-                        .map(trail -> new TrailView(
-                                trail.said(),
-                                trail.claims().stream()
-                                        .<SideView>map(id -> provenance.side(Objects.requireNonNull(entries.get(id))))
-                                        .toList(),
-                                past.stream()
-                                        .filter(one -> trail.claims().contains(Hash.ofHex(one.id())))
-                                        .toList()))
-                        .toList()));
+        return provenance
+                .entries(ids)
+                .thenCompose(entries -> past(ids.stream()
+                                .map(entries::get)
+                                .filter(Objects::nonNull)
+                                .toList())
+                        .thenApply(past -> trails.stream()
+                                .filter(trail -> entries.keySet().containsAll(trail.claims()))
+                                .map(trail -> new TrailView(
+                                        trail.said(),
+                                        trail.claims().stream()
+                                                .<SideView>map(
+                                                        id -> provenance.side(Objects.requireNonNull(entries.get(id))))
+                                                .toList(),
+                                        past.stream()
+                                                .filter(one -> trail.claims().contains(Hash.ofHex(one.id())))
+                                                .toList()))
+                                .toList()));
     }
 
     private CompletionStage<List<PastView>> past(List<LongTermEntry> entries) {

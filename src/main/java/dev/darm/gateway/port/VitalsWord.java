@@ -95,9 +95,12 @@ public record VitalsWord(String node, Instant at, Vitals vitals, PowerFigures po
         to.i64(vitals.freeDiskBytes()).i32(vitals.claims()).i64(vitals.height());
         to.i64(vitals.uplinkMicros()).i64(vitals.answers());
         List<Map.Entry<String, Gauge>> gauges = new ArrayList<>(power.gauges().entrySet());
-        to.text(power.supply()).list(gauges, (writer, gauge) -> writer.text(gauge.getKey())
-                .f64(gauge.getValue().value())
-                .text(gauge.getValue().origin())
-                .instant(gauge.getValue().measured()));
+        to.text(power.supply())
+                .list(
+                        gauges,
+                        (writer, gauge) -> writer.text(gauge.getKey())
+                                .f64(gauge.getValue().value())
+                                .text(gauge.getValue().origin())
+                                .instant(gauge.getValue().measured()));
     }
 }

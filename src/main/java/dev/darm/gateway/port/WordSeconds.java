@@ -39,8 +39,9 @@ final class WordSeconds {
                 .filter(told -> !beside.test(told.uri()))
                 .toList();
         boolean replaces = !before.isEmpty()
-                && statements.get().stream().limit(COMPARED).anyMatch(one -> before.stream()
-                        .anyMatch(told -> Outdating.replaces(one, told.statement())));
+                && statements.get().stream()
+                        .limit(COMPARED)
+                        .anyMatch(one -> before.stream().anyMatch(told -> Outdating.replaces(one, told.statement())));
         return replaces
                 ? Duration.between(now, now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1))
                 : Duration.ZERO;

@@ -139,8 +139,9 @@ final class WordViews {
             if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
             // a thing of the graph has a name, and a search for each of thousands would slow an import much
             if (word.about().isPresent()) return remember(word, told, claims, beside);
-            return heardBefore(claims).thenCompose(heard -> remember(word, told, claims, beside)
-                    .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
+            return heardBefore(claims)
+                    .thenCompose(heard -> remember(word, told, claims, beside)
+                            .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
         });
     }
 
@@ -148,8 +149,11 @@ final class WordViews {
     private CompletionStage<Map<String, List<SideView>>> disputed(List<ExtractedClaim> claims) {
         return Source.from(claims)
                 .take(MOST_COMPARED)
-                .mapAsync(1, claim -> disputes.against(claim)
-                        .thenApply(others -> Map.entry(claim.claim().id().hex(), others)))
+                .mapAsync(
+                        1,
+                        claim -> disputes.against(claim)
+                                .thenApply(
+                                        others -> Map.entry(claim.claim().id().hex(), others)))
                 .runWith(Sink.seq(), system)
                 .thenApply(all -> all.stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, again) -> one)))
@@ -221,11 +225,12 @@ final class WordViews {
     /** The word as old as its {@code version}; but only what is told after it was forgotten brings a claim back. */
     private CompletionStage<ToldWord> again(
             Word word, ToldWord told, int turn, Hash version, Supplier<CompletionStage<ToldWord>> next) {
-        return memory.document(version).thenCompose(found -> found.map(before -> forgotten(before)
-                        .thenCompose(forgotten -> forgotten.isEmpty()
-                                ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
-                                : next.get()))
-                .orElseGet(() -> CompletableFuture.completedStage(told)));
+        return memory.document(version)
+                .thenCompose(found -> found.map(before -> forgotten(before)
+                                .thenCompose(forgotten -> forgotten.isEmpty()
+                                        ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
+                                        : next.get()))
+                        .orElseGet(() -> CompletableFuture.completedStage(told)));
     }
 
     /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
@@ -313,13 +318,14 @@ final class WordViews {
                 .filterNot(one -> one.getKey().equals(told.uri()))
                 .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
-                .thenCompose(old -> store(told).thenCompose(due -> Source.from(old)
-                        .mapAsync(1, one -> takeBack(one.getKey(), one.getValue()))
-                        .runWith(Sink.seq(), system)
-                        .thenApply(replaced -> new Stored(due, replaced))
-                        .exceptionally(failure -> {
-                            throw besideTheOld(failure);
-                        })));
+                .thenCompose(old -> store(told)
+                        .thenCompose(due -> Source.from(old)
+                                .mapAsync(1, one -> takeBack(one.getKey(), one.getValue()))
+                                .runWith(Sink.seq(), system)
+                                .thenApply(replaced -> new Stored(due, replaced))
+                                .exceptionally(failure -> {
+                                    throw besideTheOld(failure);
+                                })));
     }
 
     private static Refusal besideTheOld(Throwable failure) {
@@ -425,10 +431,11 @@ final class WordViews {
     /** The word as it stands now; without a passage where it is withdrawn, or was never heard of. */
     private CompletionStage<Document> current(String source) {
         Document nothing = nothing(source);
-        return version(source).thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
-                .map(content ->
-                        memory.document(content).thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
-                .orElseGet(() -> CompletableFuture.completedStage(nothing)));
+        return version(source)
+                .thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
+                        .map(content -> memory.document(content)
+                                .thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
+                        .orElseGet(() -> CompletableFuture.completedStage(nothing)));
     }
 
     private CompletionStage<Library.Words> latest(String agent, String project, int most) {

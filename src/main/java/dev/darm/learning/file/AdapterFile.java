@@ -140,9 +140,15 @@ public record AdapterFile(BaseModel base, Lora lora, List<Example> examples, Lis
                 .whole("darm.base.key_heads", base.keyHeads())
                 .texts(EXAMPLES, examples.stream().map(Example::toString).toList())
                 .texts(HELD_OUT, heldOut.stream().map(Example::toString).toList());
-        lora.factors().forEach((name, pair) -> file.tensor(
-                        name + A, pair.a(), FloatFormat.exactFor(pair.a().values()))
-                .tensor(name + B, pair.b(), FloatFormat.exactFor(pair.b().values())));
+        lora.factors()
+                .forEach((name, pair) -> file.tensor(
+                                name + A,
+                                pair.a(),
+                                FloatFormat.exactFor(pair.a().values()))
+                        .tensor(
+                                name + B,
+                                pair.b(),
+                                FloatFormat.exactFor(pair.b().values())));
         return file.bytes();
     }
 }

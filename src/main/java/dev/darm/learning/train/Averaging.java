@@ -161,12 +161,11 @@ public record Averaging(Rule rule, double clip) {
 
     double[] combined(List<double[]> updates, int[] examples, int liars) {
         int count = updates.size();
-        int dropped =
-                switch (rule) {
-                    case MEAN -> 0;
-                    case MEDIAN -> (count - 1) / 2;
-                    case TRIMMED_MEAN -> liars;
-                };
+        int dropped = switch (rule) {
+            case MEAN -> 0;
+            case MEDIAN -> (count - 1) / 2;
+            case TRIMMED_MEAN -> liars;
+        };
         double weight =
                 rule == Rule.MEAN ? IntStream.of(examples).asLongStream().sum() : count - 2 * dropped;
         double[] combined = new double[updates.getFirst().length];

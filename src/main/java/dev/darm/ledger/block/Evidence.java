@@ -121,12 +121,11 @@ public record Evidence(About about, long height, int round, PublicKey validator,
 
     /** Two votes of one validator, height, round and type for different blocks. */
     public static Evidence of(Vote one, Vote other) {
-        About about =
-                switch (one.type()) {
-                    case PREVOTE -> About.PREVOTE;
-                    case PRECOMMIT -> About.PRECOMMIT;
-                    case ENDORSE -> throw new IllegalArgumentException("two endorsements are no evidence");
-                };
+        About about = switch (one.type()) {
+            case PREVOTE -> About.PREVOTE;
+            case PRECOMMIT -> About.PRECOMMIT;
+            case ENDORSE -> throw new IllegalArgumentException("two endorsements are no evidence");
+        };
         return of(
                 about,
                 one.height(),

@@ -102,13 +102,15 @@ public final class ChainVerifier {
 
     /** Why {@code block} must not follow {@code state}; without a certificate, only what follows it proves that it may. */
     Optional<String> refusal(ChainState state, AbridgedBlock block) {
-        return state.refusal(block).or(() -> trustRefusal(block.header())).or(() -> block.certificate()
-                .flatMap(certificate -> certificate.refusal(
-                        state.validators(),
-                        genesis.chainId(),
-                        genesis.hasFastPath(),
-                        block.header().hash(),
-                        block.height())));
+        return state.refusal(block)
+                .or(() -> trustRefusal(block.header()))
+                .or(() -> block.certificate()
+                        .flatMap(certificate -> certificate.refusal(
+                                state.validators(),
+                                genesis.chainId(),
+                                genesis.hasFastPath(),
+                                block.header().hash(),
+                                block.height())));
     }
 
     /** Why this build cannot tell which block may follow {@code state}; empty when it can. */
@@ -131,9 +133,16 @@ public final class ChainVerifier {
 
     private Optional<String> signedRefusal(ChainState state, CommittedBlock committed) {
         Block block = committed.block();
-        return state.placeRefusal(block).or(() -> trustRefusal(block.header())).or(() -> committed
-                .certificate()
-                .refusal(state.validators(), genesis.chainId(), genesis.hasFastPath(), block.hash(), block.height()));
+        return state.placeRefusal(block)
+                .or(() -> trustRefusal(block.header()))
+                .or(() -> committed
+                        .certificate()
+                        .refusal(
+                                state.validators(),
+                                genesis.chainId(),
+                                genesis.hasFastPath(),
+                                block.hash(),
+                                block.height()));
     }
 
     private Optional<String> trustRefusal(BlockHeader header) {

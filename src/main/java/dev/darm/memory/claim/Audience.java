@@ -63,9 +63,11 @@ public final class Audience {
 
     /** Whether everybody of {@code other} is in this too. */
     public boolean includes(Audience other) {
-        return other.askers.stream().allMatch(theirs -> askers.stream()
-                .anyMatch(ours -> (ours.project().isEmpty() || ours.project().equals(theirs.project()))
-                        && (ours.user().isEmpty() || ours.user().equals(theirs.user()))));
+        return other.askers.stream()
+                .allMatch(theirs -> askers.stream()
+                        .anyMatch(ours ->
+                                (ours.project().isEmpty() || ours.project().equals(theirs.project()))
+                                        && (ours.user().isEmpty() || ours.user().equals(theirs.user()))));
     }
 
     private static boolean agree(Optional<String> one, Optional<String> other) {

@@ -64,11 +64,11 @@ final class DroppedSubjects {
         StringBuilder text = new StringBuilder(passage.text());
         // from the last on, so that the places of the others hold
         for (WrittenParagraph paragraph : WrittenParagraph.in(passage).reversed())
-            name(paragraph)
-                    .ifPresent(name -> {
-                        for (Sentence one : lacking(name, paragraph.sentences(), passage.heading())
-                                .reversed()) text.insert(one.from(), name + ": ");
-                    });
+            name(paragraph).ifPresent(name -> {
+                for (Sentence one :
+                        lacking(name, paragraph.sentences(), passage.heading()).reversed())
+                    text.insert(one.from(), name + ": ");
+            });
         if (passage.text().contentEquals(text) || text.length() > Passage.MAX_CHARS) return passage;
         // a paragraph of which each line has a colon would fall into its lines
         return PassageBlocks.of(text.toString(), 0).size()

@@ -157,9 +157,10 @@ final class LooseItems {
         if (items.size() < 2
                 || BlockMarks.heading(lines.get(at)).isPresent()
                 || !Assertion.states(lead.replaceFirst(":$", "."))
-                || !items.stream().allMatch(item -> EMPTY_FIELD
-                        .matcher(Suppositions.words(lines.get(item)))
-                        .matches())) return;
+                || !items.stream()
+                        .allMatch(item -> EMPTY_FIELD
+                                .matcher(Suppositions.words(lines.get(item)))
+                                .matches())) return;
         lines.set(at, lines.get(at).replaceFirst("\\.\\s*+$", ":"));
         for (int item : items) lines.set(item, lines.get(item).replaceFirst(":(?=[*_]{0,2}\\s*+$)", ""));
     }

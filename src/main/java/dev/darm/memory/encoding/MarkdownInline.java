@@ -97,20 +97,19 @@ final class MarkdownInline {
     /** Reads what starts at {@code at} and returns where to go on. */
     private int step(int at) {
         char c = text.charAt(at);
-        int next =
-                switch (c) {
-                    case '\\' -> escape(at);
-                    case '`' -> code(at);
-                    case '!' -> text.startsWith("[", at + 1) ? image(at + 1) : at;
-                    case '[' -> text.startsWith("[", at + 1) ? noteLink(at) : link(at);
-                    case '^' -> text.startsWith("[", at + 1) ? inlineNote(at) : at;
-                    case '<' -> tag(at);
-                    case '&' -> entity(at);
-                    case '{' -> template(at);
-                    case '*', '_', '~' -> emphasis(at, c);
-                    case '=' -> run(at, c) == 2 ? emphasis(at, c) : at;
-                    default -> at;
-                };
+        int next = switch (c) {
+            case '\\' -> escape(at);
+            case '`' -> code(at);
+            case '!' -> text.startsWith("[", at + 1) ? image(at + 1) : at;
+            case '[' -> text.startsWith("[", at + 1) ? noteLink(at) : link(at);
+            case '^' -> text.startsWith("[", at + 1) ? inlineNote(at) : at;
+            case '<' -> tag(at);
+            case '&' -> entity(at);
+            case '{' -> template(at);
+            case '*', '_', '~' -> emphasis(at, c);
+            case '=' -> run(at, c) == 2 ? emphasis(at, c) : at;
+            default -> at;
+        };
         if (next > at) return next;
         out.append(c);
         return at + 1;

@@ -146,11 +146,12 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     /** The same for a text without marks, whose first lines may be those of a letter. */
     static NoteDate of(String uri, List<String> lines) {
-        Optional<LocalDate> named = named(uri).or(() -> lines.stream()
-                .filter(line -> !line.isBlank())
-                .limit(LINES_FOR_A_TITLE)
-                .flatMap(line -> dateline(line).stream())
-                .findFirst());
+        Optional<LocalDate> named = named(uri)
+                .or(() -> lines.stream()
+                        .filter(line -> !line.isBlank())
+                        .limit(LINES_FOR_A_TITLE)
+                        .flatMap(line -> dateline(line).stream())
+                        .findFirst());
         return new NoteDate(named, named.isPresent());
     }
 
@@ -289,7 +290,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     /** The date, unless a part of {@code path} says it already in a way that is read as one: "2026-11-03-Key note" does not. */
     Optional<String> unlessIn(List<String> path) {
-        return day.map(LocalDate::toString).filter(date -> path.stream()
-                .noneMatch(part -> part.contains(date) && SaidAt.of(part).isPresent()));
+        return day.map(LocalDate::toString)
+                .filter(date -> path.stream()
+                        .noneMatch(
+                                part -> part.contains(date) && SaidAt.of(part).isPresent()));
     }
 }

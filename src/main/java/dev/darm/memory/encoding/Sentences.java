@@ -93,13 +93,12 @@ final class Sentences {
 
     /** Behind a code span or a bracket that starts here, when it closes soon; else {@code at}. */
     private int skip(int at, char c) {
-        char closing =
-                switch (c) {
-                    case '`' -> '`';
-                    case '(' -> ')';
-                    case '[' -> ']';
-                    default -> 0;
-                };
+        char closing = switch (c) {
+            case '`' -> '`';
+            case '(' -> ')';
+            case '[' -> ']';
+            default -> 0;
+        };
         if (closing == 0) return at;
         int depth = 0;
         int last = Math.min(text.length(), at + LONGEST_BRACKET);

@@ -163,8 +163,8 @@ final class TableLines {
     /** A row without markup; what its first cell names is struck out with it. */
     static String plain(String line) {
         String plain = MarkdownInline.plain(ANOTHER.matcher(line)
-                .replaceAll(
-                        gap -> gap.start() > 0 && ".!?:;,".indexOf(line.charAt(gap.start() - 1)) >= 0 ? " " : ", "));
+                .replaceAll(gap ->
+                        gap.start() > 0 && ".!?:;,".indexOf(line.charAt(gap.start() - 1)) >= 0 ? " " : ", "));
         if (line.indexOf("~~") < 0) return plain;
         List<String> before = PassageBlocks.cells(line);
         List<String> after = PassageBlocks.cells(plain);

@@ -132,13 +132,14 @@ public final class Topic {
 
     /** The same for a thing without a name: "How much is the tractor?", "And the trolley?". */
     private static Optional<String> askedOfAnother(String question, List<String> before) {
-        return onlyThing(question).flatMap(thing -> before.reversed().stream()
-                .filter(earlier -> onlyThing(earlier).isEmpty())
-                .findFirst()
-                .filter(whole -> !PRONOUN.matcher(whole).find())
-                .map(whole -> ON_A_THING.matcher(whole.strip()))
-                .filter(Matcher::matches)
-                .map(whole -> whole.group(1) + thing + whole.group(2) + "?"));
+        return onlyThing(question)
+                .flatMap(thing -> before.reversed().stream()
+                        .filter(earlier -> onlyThing(earlier).isEmpty())
+                        .findFirst()
+                        .filter(whole -> !PRONOUN.matcher(whole).find())
+                        .map(whole -> ON_A_THING.matcher(whole.strip()))
+                        .filter(Matcher::matches)
+                        .map(whole -> whole.group(1) + thing + whole.group(2) + "?"));
     }
 
     /** "And next week?" and "And the one before?" ask on about the same. */
@@ -172,15 +173,13 @@ public final class Topic {
     /** The pronoun stays where it is, for its case and gender would not fit. Spanish needs none. */
     private static String withTopic(String question, Language language, List<String> before) {
         boolean namesNothing = phrases(question).isEmpty();
-        boolean refers =
-                switch (language) {
-                    case GERMAN -> GERMAN_PRONOUN.matcher(question).find();
-                    case FRENCH ->
-                        FRENCH_OWNER.matcher(question).find()
-                                || namesNothing
-                                        && FRENCH_PRONOUN.matcher(question).find();
-                    case SPANISH, ENGLISH -> SPANISH_PRONOUN.matcher(question).find() || namesNothing;
-                };
+        boolean refers = switch (language) {
+            case GERMAN -> GERMAN_PRONOUN.matcher(question).find();
+            case FRENCH ->
+                FRENCH_OWNER.matcher(question).find()
+                        || namesNothing && FRENCH_PRONOUN.matcher(question).find();
+            case SPANISH, ENGLISH -> SPANISH_PRONOUN.matcher(question).find() || namesNothing;
+        };
         return latest(before)
                 .filter(topic -> refers && !question.contains(topic))
                 .map(topic -> question + " (" + topic + ")")

@@ -99,25 +99,24 @@ final class YamlRecords {
         if (node.getAnchor() != null && aliased.containsKey(node)) return aliased.get(node);
         if (node.getAnchor() != null) aliased.put(node, new Value.Scalar(line, "as " + node.getAnchor()));
         if (depth > RecordPassages.DEEPEST) return new Value.Scalar(line, "");
-        Value value =
-                switch (node) {
-                    case SequenceNode list ->
-                        new Value.Items(
-                                line,
-                                list.getValue().stream()
-                                        .map(item -> value(item, depth + 1))
-                                        .toList());
-                    case MappingNode map ->
-                        new Value.Fields(
-                                line,
-                                map.getValue().stream()
-                                        .map(entry -> field(entry, depth + 1))
-                                        .toList());
-                    case ScalarNode scalar
-                    when !Tag.NULL.equals(scalar.getTag()) ->
-                        new Value.Scalar(line, scalar.getValue() + remark(scalar.getEndMark()));
-                    default -> new Value.Scalar(line, "");
-                };
+        Value value = switch (node) {
+            case SequenceNode list ->
+                new Value.Items(
+                        line,
+                        list.getValue().stream()
+                                .map(item -> value(item, depth + 1))
+                                .toList());
+            case MappingNode map ->
+                new Value.Fields(
+                        line,
+                        map.getValue().stream()
+                                .map(entry -> field(entry, depth + 1))
+                                .toList());
+            case ScalarNode scalar
+            when !Tag.NULL.equals(scalar.getTag()) ->
+                new Value.Scalar(line, scalar.getValue() + remark(scalar.getEndMark()));
+            default -> new Value.Scalar(line, "");
+        };
         if (node.getAnchor() != null
                 && value instanceof Value.Scalar brief
                 && brief.text().length() <= LONGEST_ALIASED) aliased.put(node, value);

@@ -103,14 +103,13 @@ public record RelationLaw(Kind kind, String relation, String other, boolean lear
 
     /** In words, for people. */
     public String words() {
-        String law =
-                switch (kind) {
-                    case FUNCTIONAL -> "“%s” has one object".formatted(relation);
-                    case SYMMETRIC -> "“%s” holds both ways".formatted(relation);
-                    case INVERSE -> "“%s” is “%s” the other way round".formatted(relation, other);
-                    case DISJOINT -> "“%s” rules out “%s”".formatted(relation, other);
-                    case NAMING -> "“%s” gives another name".formatted(relation);
-                };
+        String law = switch (kind) {
+            case FUNCTIONAL -> "“%s” has one object".formatted(relation);
+            case SYMMETRIC -> "“%s” holds both ways".formatted(relation);
+            case INVERSE -> "“%s” is “%s” the other way round".formatted(relation, other);
+            case DISJOINT -> "“%s” rules out “%s”".formatted(relation, other);
+            case NAMING -> "“%s” gives another name".formatted(relation);
+        };
         return learned ? law + ", as far as memory shows" : law;
     }
 }

@@ -41,8 +41,9 @@ final class StatementReader {
     }
 
     private static Optional<Statement> readAnew(Claim claim) {
-        return Statements.read(claim).map(said -> statement(claim, said, false)).or(() -> Statements.readFurther(claim)
-                .map(said -> statement(claim, said, true)));
+        return Statements.read(claim)
+                .map(said -> statement(claim, said, false))
+                .or(() -> Statements.readFurther(claim).map(said -> statement(claim, said, true)));
     }
 
     private static Statement statement(Claim claim, Statements.Statement said, boolean late) {

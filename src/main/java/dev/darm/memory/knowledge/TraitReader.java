@@ -281,9 +281,10 @@ final class TraitReader {
                     .filter(line -> hasDigit(line) || line.contains("@"))
                     .map(TraitReader::line);
         else if (parts.getFirst().equals("default"))
-            read = Measured.first(value).or(() -> Optional.of(value)
-                    .filter(any -> !QUALITY.matcher(value).lookingAt())
-                    .map(Named::phrase));
+            read = Measured.first(value)
+                    .or(() -> Optional.of(value)
+                            .filter(any -> !QUALITY.matcher(value).lookingAt())
+                            .map(Named::phrase));
         else if (MEASURED.contains(head) || EXTENTS.contains(head)) read = Measured.first(value);
         else return false;
         read.ifPresent(one -> add(thing, property, one));

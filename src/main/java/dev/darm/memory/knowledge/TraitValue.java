@@ -172,10 +172,11 @@ sealed interface TraitValue {
         @Override
         public boolean excludes(TraitValue other) {
             return other instanceof Dated its
-                    && readings().stream().allMatch(one -> its.readings().stream()
-                            .allMatch(two -> differ(one.year, two.year)
-                                    || differ(one.month, two.month)
-                                    || differ(one.day, two.day)));
+                    && readings().stream()
+                            .allMatch(one -> its.readings().stream()
+                                    .allMatch(two -> differ(one.year, two.year)
+                                            || differ(one.month, two.month)
+                                            || differ(one.day, two.day)));
         }
 
         private static boolean differ(int one, int other) {

@@ -22,9 +22,10 @@ final class LatestWords {
 
     /** Does nothing when {@code entry} is no word of an agent. */
     void add(Entry entry) {
-        AgentSource.of(entry.uri()).ifPresent(word -> bySpeaker
-                .computeIfAbsent(new Speaker(word.agent(), word.project()), any -> new TreeSet<>(NEWEST_FIRST))
-                .add(entry));
+        AgentSource.of(entry.uri())
+                .ifPresent(word -> bySpeaker
+                        .computeIfAbsent(new Speaker(word.agent(), word.project()), any -> new TreeSet<>(NEWEST_FIRST))
+                        .add(entry));
     }
 
     void remove(Entry entry) {

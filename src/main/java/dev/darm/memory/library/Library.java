@@ -316,9 +316,12 @@ public final class Library extends AbstractBehavior<Library.Command> {
             case HeadsAre(SortedSet<String> names) -> tell(new LibraryMessage.HeadsAre(names));
             case SparesPower(String node) -> tell(new LibraryMessage.Sparing(node));
             case FromPeer(LibraryMessage.KeptToo kept) ->
-                copies.answered(kept).ifPresentOrElse(this::tell, () -> getContext()
-                        .getLog()
-                        .debug("{} was not asked to keep {}", kept.by(), kept.content()));
+                copies.answered(kept)
+                        .ifPresentOrElse(
+                                this::tell,
+                                () -> getContext()
+                                        .getLog()
+                                        .debug("{} was not asked to keep {}", kept.by(), kept.content()));
             case FromPeer(LibraryMessage message) -> onPeer(message);
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 shell.peers().are(now);
@@ -353,8 +356,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
     }
 
     private void askForSources() {
-        audit.ask().ifPresent(asked -> getContext()
-                .pipeToSelf(asked, (uris, _) -> new SourcesAre(Optional.ofNullable(uris))));
+        audit.ask()
+                .ifPresent(asked ->
+                        getContext().pipeToSelf(asked, (uris, _) -> new SourcesAre(Optional.ofNullable(uris))));
     }
 
     private void warn(LibraryMessage.Lost lost) {

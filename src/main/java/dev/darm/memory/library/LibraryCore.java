@@ -190,16 +190,19 @@ public final class LibraryCore {
 
     /** The current version, where it was fed after {@code since} and says {@code source} again, and this node was to study it. */
     Optional<Hash> putBack(SourceRef source, Instant since) {
-        return current.find(source.uri()).map(Entry::content).filter(content -> versions.saying(
-                        content, source.passage(), since)
-                .anyMatch(version -> isReader(version, content)));
+        return current.find(source.uri())
+                .map(Entry::content)
+                .filter(content -> versions.saying(content, source.passage(), since)
+                        .anyMatch(version -> isReader(version, content)));
     }
 
     /** The current version of {@code uri}, where it replaced another after {@code since} and this node was to study it. */
     Optional<Hash> edited(String uri, Instant since) {
-        return current.find(uri).map(Entry::content).filter(content -> versions.fed(content, since)
-                .anyMatch(version ->
-                        isReader(version, content) && (version.previous().isPresent() || current.wasEdited(uri))));
+        return current.find(uri)
+                .map(Entry::content)
+                .filter(content -> versions.fed(content, since)
+                        .anyMatch(version -> isReader(version, content)
+                                && (version.previous().isPresent() || current.wasEdited(uri))));
     }
 
     /** Whether the others have had the time to tell what they keep. Until then a node that has started takes the newest version that it keeps for the newest of all. */

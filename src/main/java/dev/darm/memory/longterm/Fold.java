@@ -187,12 +187,11 @@ final class Fold {
         // what lost or failed for one project may be told for another, and starts there with new sources
         if (!line.held() && !audience(body.sources(), fact.height()).isAll() && valid(fact, body))
             line = line.now(line.entry.withStanding(Standing.WITHDRAWN));
-        boolean again =
-                switch (line.entry.standing()) {
-                    case HELD, CONTESTED -> true;
-                    case WITHDRAWN, QUARANTINED -> valid(fact, body);
-                    case SUPERSEDED -> fact.item().kind() == NominationItem.Kind.CHALLENGE && sure(fact);
-                };
+        boolean again = switch (line.entry.standing()) {
+            case HELD, CONTESTED -> true;
+            case WITHDRAWN, QUARANTINED -> valid(fact, body);
+            case SUPERSEDED -> fact.item().kind() == NominationItem.Kind.CHALLENGE && sure(fact);
+        };
         LongTermEntry entry = line.entry;
         if (again) entry = with(entry, fact, body).withStanding(Standing.HELD);
         else if (entry.standing() != Standing.WITHDRAWN) entry = with(entry, fact, body);
@@ -510,8 +509,9 @@ final class Fold {
         Optional<SaidAt> said = SaidAt.of(challenger.get().heading())
                 .filter(date -> !date.isAfter(latest)
                         && (!challenger.get().hasOneHeading()
-                                || challenger.get().sources().stream().allMatch(source -> AgentSource.of(source.uri())
-                                        .isEmpty())));
+                                || challenger.get().sources().stream()
+                                        .allMatch(source ->
+                                                AgentSource.of(source.uri()).isEmpty())));
         return challenged(contest)
                 .allMatch(old -> AgentSource.all(old.sources())
                         || SaidAt.of(old.heading())

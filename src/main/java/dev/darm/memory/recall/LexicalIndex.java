@@ -334,8 +334,8 @@ public final class LexicalIndex implements AutoCloseable {
         for (ScoreDoc item : items.scoreDocs)
             value(searcher.getIndexReader(), item.doc, THING_OF).ifPresent(thing -> things.add(new BytesRef(thing)));
         List<MemoryKey> keys = keys(searcher, items);
-        keys.addAll(
-                keys(searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), Survey.MOST_FOUND)));
+        keys.addAll(keys(
+                searcher, searcher.search(within(new TermInSetQuery(CHANGES, things), among), Survey.MOST_FOUND)));
         return keys;
     }
 

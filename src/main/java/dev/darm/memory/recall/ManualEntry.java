@@ -154,9 +154,10 @@ public final class ManualEntry {
                         .contains(option))
                 .toList();
         return below.isEmpty()
-                ? presenting(option, there.stream().filter(one -> Options.in(
-                                one.claim().text())
-                        .contains(option)))
+                ? presenting(
+                        option,
+                        there.stream()
+                                .filter(one -> Options.in(one.claim().text()).contains(option)))
                 : below;
     }
 

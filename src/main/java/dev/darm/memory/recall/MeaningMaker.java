@@ -70,8 +70,10 @@ final class MeaningMaker {
         List<RecallMessage.Meant> made = new ArrayList<>();
         for (Hash claimId : want.claims()
                 .subList(0, Math.min(MeaningShares.PAGE, want.claims().size())))
-            holdings.meanings().made(claimId).ifPresent(vector -> holdings.meant(claimId)
-                    .ifPresent(text -> made.add(new RecallMessage.Meant(claimId, Hash.of(text), vector))));
+            holdings.meanings()
+                    .made(claimId)
+                    .ifPresent(vector -> holdings.meant(claimId)
+                            .ifPresent(text -> made.add(new RecallMessage.Meant(claimId, Hash.of(text), vector))));
         effects.send(want.from(), new RecallMessage.Meanings(self, made));
     }
 

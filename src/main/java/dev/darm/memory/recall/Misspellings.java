@@ -31,8 +31,9 @@ final class Misspellings {
     /** Letters that sound alike, and those that lie side by side on a keyboard. */
     private static final List<String> MISTAKEN = Stream.concat(
                     Stream.of("aeiouy", "csz", "ck"),
-                    Stream.of("qwertyuiop", "asdfghjkl", "zxcvbnm").flatMap(row -> IntStream.range(1, row.length())
-                            .mapToObj(at -> row.substring(at - 1, at + 1))))
+                    Stream.of("qwertyuiop", "asdfghjkl", "zxcvbnm")
+                            .flatMap(row ->
+                                    IntStream.range(1, row.length()).mapToObj(at -> row.substring(at - 1, at + 1))))
             .toList();
 
     /** Behind three letters or more, as in America and as in Britain: colour, centre, organise, analyse, licence, catalogue. */

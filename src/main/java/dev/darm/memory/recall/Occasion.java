@@ -209,8 +209,10 @@ record Occasion(Set<String> keys, Predicate<LocalDate> holds) {
             LocalDate since = end.year() > 0
                     ? LocalDate.of(end.year(), end.month(), 1).minusMonths(11)
                     : from.orElse(LocalDate.of(2000, 1, 1));
-            day(date, since).ifPresent(first -> stretch(first, day(end, first).orElse(first))
-                    .forEach(day -> keys.add(anyYear ? MonthDay.from(day).toString() : day.toString())));
+            day(date, since)
+                    .ifPresent(first -> stretch(first, day(end, first).orElse(first))
+                            .forEach(
+                                    day -> keys.add(anyYear ? MonthDay.from(day).toString() : day.toString())));
         }
         return new Occasion(keys, _ -> true);
     }

@@ -58,8 +58,9 @@ final class Outdated {
     static Optional<String> textOf(Purpose one, Holdings holdings, ShardedCache cache) {
         return switch (one) {
             case Purpose.ForEntry(Hash commitment) ->
-                holdings.entry(commitment).filter(Holdings::holds).map(entry -> entry.claim()
-                        .text());
+                holdings.entry(commitment)
+                        .filter(Holdings::holds)
+                        .map(entry -> entry.claim().text());
             case Purpose.ForTaught(Taught taught, Why _) ->
                 Optional.of(taught.question()).filter(question -> cache.knows(question, taught.commitment()));
             case Purpose.ForLookup _, Purpose.ForMeaning _ -> Optional.empty();

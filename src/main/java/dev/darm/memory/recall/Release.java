@@ -47,9 +47,10 @@ record Release(String document, String title, String version) {
     }
 
     private static Optional<String> version(String title) {
-        return ReleaseNotes.version(title).or(() -> Optional.of(BARE.matcher(title))
-                .filter(Matcher::matches)
-                .map(found -> found.group(found.group("marked") == null ? "bare" : "marked")));
+        return ReleaseNotes.version(title)
+                .or(() -> Optional.of(BARE.matcher(title))
+                        .filter(Matcher::matches)
+                        .map(found -> found.group(found.group("marked") == null ? "bare" : "marked")));
     }
 
     /** A text by which higher versions sort behind lower ones: 2.10 behind 2.9, 3.0 behind 3.0-rc1, and 1.1.1w behind 1.1.1. */

@@ -115,9 +115,10 @@ public final class Respelling {
      */
     String spelt(String text, Map<String, String> meant) {
         Language language = Question.of(text).language();
-        return WORD.matcher(text).replaceAll(word -> inThePlaceOf(word.group(), meant, language)
-                .map(form -> language == Language.GERMAN ? word.group().charAt(0) + form.substring(1) : form)
-                .orElse(word.group()));
+        return WORD.matcher(text)
+                .replaceAll(word -> inThePlaceOf(word.group(), meant, language)
+                        .map(form -> language == Language.GERMAN ? word.group().charAt(0) + form.substring(1) : form)
+                        .orElse(word.group()));
     }
 
     private Optional<String> inThePlaceOf(String written, Map<String, String> meant, Language asked) {

@@ -335,8 +335,9 @@ final class ShardedCache {
             }
         if (leaves && taught.isEmpty()) shard.remove(commitment);
         if (mine && !local.holds(commitment) && !shard.holds(commitment))
-            holdings.entry(commitment).ifPresent(entry -> holdings.vector(commitment)
-                    .ifPresent(vector -> shard.index(entry, vector, now)));
+            holdings.entry(commitment)
+                    .ifPresent(
+                            entry -> holdings.vector(commitment).ifPresent(vector -> shard.index(entry, vector, now)));
     }
 
     private boolean handsOn(List<String> before) {

@@ -11,10 +11,11 @@ public sealed interface Survey permits AgendaQuery, Superlative, LatestRelease {
 
     /** The one that {@code question} may be on the day {@code today}. */
     static Optional<Survey> of(String question, LocalDate today) {
-        return Question.wording(question).flatMap(asked -> AgendaQuery.worded(asked, today)
-                .<Survey>map(list -> list)
-                .or(() -> LatestRelease.worded(asked))
-                .or(() -> Superlative.worded(asked, question)));
+        return Question.wording(question)
+                .flatMap(asked -> AgendaQuery.worded(asked, today)
+                        .<Survey>map(list -> list)
+                        .or(() -> LatestRelease.worded(asked))
+                        .or(() -> Superlative.worded(asked, question)));
     }
 
     /** The text to search by. That search finds the claims of its kind, beside other things. */

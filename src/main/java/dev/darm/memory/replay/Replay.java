@@ -228,9 +228,10 @@ public final class Replay extends AbstractBehavior<Replay.Command> {
     private void heed(ReplayCore.Item item, Verdict verdict) {
         world.meters().count(Meter.REPLAYED, 1);
         if (!item.old())
-            ReplayCore.signal(verdict).ifPresent(signal -> rooms.shortTerm()
-                    .of(verdict.claimId())
-                    .tell(new StmShard.Reinforce(List.of(verdict.claimId()), signal)));
+            ReplayCore.signal(verdict)
+                    .ifPresent(signal -> rooms.shortTerm()
+                            .of(verdict.claimId())
+                            .tell(new StmShard.Reinforce(List.of(verdict.claimId()), signal)));
         else if (verdict.challengesLongTerm())
             // by ids, for a log outlives what is forgotten
             getContext()

@@ -277,11 +277,10 @@ public final class StmCore {
     }
 
     private StmReinforced judged(StmEntry entry, StmRequest.Signal signal) {
-        boolean good =
-                switch (signal) {
-                    case APPROVED, REPLAY_PASSED -> true;
-                    case DISAPPROVED, REPLAY_FAILED -> false;
-                };
+        boolean good = switch (signal) {
+            case APPROVED, REPLAY_PASSED -> true;
+            case DISAPPROVED, REPLAY_FAILED -> false;
+        };
         return new StmReinforced(
                 entry.id(),
                 entry.confidence(),
@@ -341,8 +340,9 @@ public final class StmCore {
     }
 
     private boolean lapsedFrom(Hash id, String uri) {
-        return state.lapsed(id).stream().flatMap(one -> one.sources().stream()).anyMatch(source -> source.uri()
-                .equals(uri));
+        return state.lapsed(id).stream()
+                .flatMap(one -> one.sources().stream())
+                .anyMatch(source -> source.uri().equals(uri));
     }
 
     private List<Effect<StmEvent, StmRequest, StmReply>> erase(List<Hash> ids) {
@@ -383,12 +383,11 @@ public final class StmCore {
     }
 
     private boolean rested(StmEntry entry, Instant now) {
-        Duration rest =
-                switch (entry.state()) {
-                    case REJECTED -> settings.shortTerm().backOff();
-                    case VOTING -> settings.shortTerm().votingTimeout();
-                    case PENDING, CONSENSUS, EXPIRED -> null;
-                };
+        Duration rest = switch (entry.state()) {
+            case REJECTED -> settings.shortTerm().backOff();
+            case VOTING -> settings.shortTerm().votingTimeout();
+            case PENDING, CONSENSUS, EXPIRED -> null;
+        };
         return rest != null && Deadline.after(entry.stateSince(), rest).isOver(now);
     }
 

@@ -248,13 +248,17 @@ public final class LearningDoor implements LearningPort {
             BiFunction<NodeAdapters, JobControl, CompletionStage<List<AdapterRegistry.Decided>>> work) {
         return now(this::onHead)
                 .thenCompose(_ -> jobs.await(
-                        jobs.begin(null, null, handle -> with(learning -> {
-                                    JobControl job =
-                                            new JobControl(handle.progress(), handle.cancellation()::isCancelled);
-                                    return learning.gathered(job).thenCompose(_ -> work.apply(learning, job));
-                                })
-                                .thenApply(all ->
-                                        all.stream().map(AdapterViews::decision).toList())),
+                        jobs.begin(
+                                null,
+                                null,
+                                handle -> with(learning -> {
+                                            JobControl job = new JobControl(
+                                                    handle.progress(), handle.cancellation()::isCancelled);
+                                            return learning.gathered(job).thenCompose(_ -> work.apply(learning, job));
+                                        })
+                                        .thenApply(all -> all.stream()
+                                                .map(AdapterViews::decision)
+                                                .toList())),
                         0,
                         0));
     }

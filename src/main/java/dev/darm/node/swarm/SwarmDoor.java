@@ -119,13 +119,12 @@ public final class SwarmDoor implements SwarmPort {
             Class<T> expected, Function<ActorRef<SwarmReply>, SwarmCommand> request) {
         return request(request).thenApply(reply -> {
             if (!(reply instanceof SwarmReply.Refused(SwarmRefusal refusal))) return expected.cast(reply);
-            int status =
-                    switch (refusal.kind()) {
-                        case BAD_INPUT -> 400;
-                        case UNKNOWN -> 404;
-                        case CONFLICT -> 409;
-                        case UNAVAILABLE -> 503;
-                    };
+            int status = switch (refusal.kind()) {
+                case BAD_INPUT -> 400;
+                case UNKNOWN -> 404;
+                case CONFLICT -> 409;
+                case UNAVAILABLE -> 503;
+            };
             throw new Refusal(status, "swarm-" + Checked.word(refusal.kind()), refusal.why(), refusal.expected());
         });
     }

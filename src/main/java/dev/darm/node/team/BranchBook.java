@@ -71,8 +71,9 @@ public record BranchBook(
                             .toList();
                     return page.size() < PAGE
                             ? CompletableFuture.completedStage(page)
-                            : read(branch, from + PAGE).thenApply(more -> Stream.concat(page.stream(), more.stream())
-                                    .toList());
+                            : read(branch, from + PAGE)
+                                    .thenApply(more -> Stream.concat(page.stream(), more.stream())
+                                            .toList());
                 });
     }
 

@@ -195,12 +195,14 @@ final class MemoryAsTools {
             client.asker().flatMap(Asker::project).ifPresent(project -> body.put("project", project));
             ProvenancePort.Word word = WordBody.read(body, new Caller(Optional.of(speaker), EnumSet.of(Right.WRITE)));
             pace.tells(speaker, argument.length(), world.nanoTime());
-            return port.provenance().remember(word).thenApply(told -> told.claims().stream()
-                    .map(claim -> new Excerpt(
-                            "",
-                            "Stored: " + claim.text() + " (" + claim.support() + ")",
-                            Optional.of(new Held(Hash.ofHex(claim.id()), claim.text()))))
-                    .toList());
+            return port.provenance()
+                    .remember(word)
+                    .thenApply(told -> told.claims().stream()
+                            .map(claim -> new Excerpt(
+                                    "",
+                                    "Stored: " + claim.text() + " (" + claim.support() + ")",
+                                    Optional.of(new Held(Hash.ofHex(claim.id()), claim.text()))))
+                            .toList());
         }
     }
 }

@@ -248,9 +248,10 @@ public final class TeamDoor implements TeamPort {
     }
 
     private CompletionStage<List<VersionView>> versions(TeamHistory history) {
-        return TeamControl.published(book, history.name()).thenApply(controls -> history.versions().stream()
-                .map(one -> VersionView.of(one, controls.apply(one.team())))
-                .toList());
+        return TeamControl.published(book, history.name())
+                .thenApply(controls -> history.versions().stream()
+                        .map(one -> VersionView.of(one, controls.apply(one.team())))
+                        .toList());
     }
 
     @Override
@@ -334,8 +335,9 @@ public final class TeamDoor implements TeamPort {
                                     .accept(controls.apply(team)
                                             .map(TeamControl::words)
                                             .orElse(NO_CONTROL));
-                        return run(team, errand, job).thenCompose(result -> teach(team, errand, result)
-                                .thenCompose(taught -> kept(errand, result, taught)));
+                        return run(team, errand, job)
+                                .thenCompose(result -> teach(team, errand, result)
+                                        .thenCompose(taught -> kept(errand, result, taught)));
                     });
                 })
                 .thenCompose(job -> jobs.await(job, 0, wait));
@@ -509,9 +511,13 @@ public final class TeamDoor implements TeamPort {
                         "the fleet has " + Plural.of(known.size(), "model") + ", so the router has no choice",
                         "two or more, which `./darm models add` gives it");
             return jobs.await(
-                    jobs.begin(null, null, job -> new RouterTeaching(
-                                    new Examination(runner, workshop, budget, job.cancellation()), job.progress())
-                            .teach(tasks)),
+                    jobs.begin(
+                            null,
+                            null,
+                            job -> new RouterTeaching(
+                                            new Examination(runner, workshop, budget, job.cancellation()),
+                                            job.progress())
+                                    .teach(tasks)),
                     0,
                     0);
         });
@@ -523,8 +529,11 @@ public final class TeamDoor implements TeamPort {
         String hash = Json.text(body, "hash", PULL);
         if (!ModelFiles.isHash(hash)) throw Refusal.badRequest("bad-hash", "'" + hash + "' is no hash", PULL);
         return jobs.await(
-                jobs.begin(null, null, job -> store.pullAside(hash, job.progress(), job.cancellation()::isCancelled)
-                        .thenApply(path -> Map.of("path", path.toString()))),
+                jobs.begin(
+                        null,
+                        null,
+                        job -> store.pullAside(hash, job.progress(), job.cancellation()::isCancelled)
+                                .thenApply(path -> Map.of("path", path.toString()))),
                 0,
                 0);
     }

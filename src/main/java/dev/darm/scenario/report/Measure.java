@@ -29,16 +29,22 @@ public enum Measure {
     SWARM_MADE_UP(Unit.SHARE, ofSwarm(SwarmSummary::madeUpAtLast)),
     ADAPTERS_DEPLOYED(
             Unit.NUMBER, run -> run.adapters().stream().mapToDouble(_ -> 1).reduce(Double::sum)),
-    ADAPTER_GAIN(Unit.NUMBER, run -> run.adapters().stream()
-            .mapToDouble(RunSummary.AdapterRound::gained)
-            .reduce(Double::sum)),
-    ADAPTER_FORGOTTEN(Unit.NUMBER, run -> run.adapters().stream()
-            .mapToDouble(RunSummary.AdapterRound::forgotten)
-            .max()),
-    ADAPTER_SPREAD(Unit.SECONDS, run -> run.adapters().stream()
-            .flatMap(round -> Stream.ofNullable(round.spread()))
-            .mapToDouble(nanos -> nanos / 1e9)
-            .max()),
+    ADAPTER_GAIN(
+            Unit.NUMBER,
+            run -> run.adapters().stream()
+                    .mapToDouble(RunSummary.AdapterRound::gained)
+                    .reduce(Double::sum)),
+    ADAPTER_FORGOTTEN(
+            Unit.NUMBER,
+            run -> run.adapters().stream()
+                    .mapToDouble(RunSummary.AdapterRound::forgotten)
+                    .max()),
+    ADAPTER_SPREAD(
+            Unit.SECONDS,
+            run -> run.adapters().stream()
+                    .flatMap(round -> Stream.ofNullable(round.spread()))
+                    .mapToDouble(nanos -> nanos / 1e9)
+                    .max()),
     MEAN_WATTS(Unit.NUMBER, MeasuredEnergy::meanWatts),
     JOULES_PER_ANSWER(Unit.NUMBER, MeasuredEnergy::perAnswer),
     COMPUTING_JOULES_PER_ANSWER(Unit.NUMBER, MeasuredEnergy::computingPerAnswer),

@@ -187,28 +187,35 @@ final class AdapterUser {
             return;
         }
         for (String name : lacking)
-            at(fleet.node(name), door -> door.adapters().thenAccept(all -> {
-                if (all.getOrDefault("adapters", List.of()).stream()
-                        .anyMatch(one -> one.hash().equals(hash) && one.here())) outside(() -> lacking.remove(name));
-            }));
+            at(
+                    fleet.node(name),
+                    door -> door.adapters().thenAccept(all -> {
+                        if (all.getOrDefault("adapters", List.of()).stream()
+                                .anyMatch(one -> one.hash().equals(hash) && one.here()))
+                            outside(() -> lacking.remove(name));
+                    }));
         engine.at(engine.now() + LOOK_EVERY, () -> watch(hash, place, lacking));
     }
 
     private void verify(String name, List<AdapterViews.BaseView> expected) {
         if (!fleet.hosts(name)) return;
-        at(fleet.node(name), door -> door.verify()
-                .thenAcceptBoth(door.status(), (verified, status) -> {
-                    seen.told.merge(AGREE, 1L, Long::sum);
-                    if (!status.bases().equals(expected))
-                        seen.broken.putIfAbsent(
-                                AGREE, name + " has " + status.bases() + ", and " + node.name() + " " + expected);
-                    verified.files().stream()
-                            .filter(file -> !file.state().equals("verified"))
-                            .forEach(file -> seen.broken.putIfAbsent(AGREE, name + " had not the file " + file.hash()));
-                })
-                .exceptionally(failure -> {
-                    seen.broken.putIfAbsent(AGREE, name + ": " + Stages.words(failure));
-                    return null;
-                }));
+        at(
+                fleet.node(name),
+                door -> door.verify()
+                        .thenAcceptBoth(door.status(), (verified, status) -> {
+                            seen.told.merge(AGREE, 1L, Long::sum);
+                            if (!status.bases().equals(expected))
+                                seen.broken.putIfAbsent(
+                                        AGREE,
+                                        name + " has " + status.bases() + ", and " + node.name() + " " + expected);
+                            verified.files().stream()
+                                    .filter(file -> !file.state().equals("verified"))
+                                    .forEach(file ->
+                                            seen.broken.putIfAbsent(AGREE, name + " had not the file " + file.hash()));
+                        })
+                        .exceptionally(failure -> {
+                            seen.broken.putIfAbsent(AGREE, name + ": " + Stages.words(failure));
+                            return null;
+                        }));
     }
 }

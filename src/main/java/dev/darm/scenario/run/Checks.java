@@ -352,19 +352,23 @@ final class Checks {
             boolean ownIsWell = well.stream().anyMatch(node -> node.name().equals(written.node()));
             for (SimulatedNode node : well) {
                 if (node.machine().startedAt() > lately && !node.name().equals(written.node())) continue;
-                Optional<Boolean> has = ask(node, port -> port.branches()
-                        .record(written.branch(), written.id())
-                        .thenApply(Optional::isPresent));
+                Optional<Boolean> has = ask(
+                        node,
+                        port -> port.branches()
+                                .record(written.branch(), written.id())
+                                .thenApply(Optional::isPresent));
                 if (has.isEmpty()) continue;
                 counted(BRANCHES);
                 if (!has.get() && ownIsWell)
                     broken(BRANCHES, "%s lacks %s, written at %s".formatted(node.name(), written.id(), written.node()));
             }
             if (!ownIsWell || !decides) continue;
-            Optional<String> why = ask(fleet.node(written.node()), port -> port.branches()
-                    .proof(written.branch(), written.id())
-                    .handle((proof, failure) ->
-                            proof == null ? String.valueOf(failure.getMessage()) : proves(proof.proof())));
+            Optional<String> why = ask(
+                    fleet.node(written.node()),
+                    port -> port.branches()
+                            .proof(written.branch(), written.id())
+                            .handle((proof, failure) ->
+                                    proof == null ? String.valueOf(failure.getMessage()) : proves(proof.proof())));
             if (why.isPresent() && !why.get().isEmpty())
                 broken(BRANCHES, "%s does not prove %s: %s".formatted(written.node(), written.id(), why.get()));
         }
@@ -372,12 +376,17 @@ final class Checks {
 
     /** Who keeps its disk and its key contradicts itself in no branch, so no more authors are caught than others there are. */
     private void accuses(SimulatedNode node) {
-        ask(node, port -> port.branches().all()).ifPresent(view -> view.branches().stream()
-                .filter(branch -> branch.equivocators() > seen.harmed.size())
-                .forEach(branch -> broken(
-                        BRANCHES,
-                        "%s counts %d authors of %s as equivocators, and %d could be"
-                                .formatted(node.name(), branch.equivocators(), branch.name(), seen.harmed.size()))));
+        ask(node, port -> port.branches().all())
+                .ifPresent(view -> view.branches().stream()
+                        .filter(branch -> branch.equivocators() > seen.harmed.size())
+                        .forEach(branch -> broken(
+                                BRANCHES,
+                                "%s counts %d authors of %s as equivocators, and %d could be"
+                                        .formatted(
+                                                node.name(),
+                                                branch.equivocators(),
+                                                branch.name(),
+                                                seen.harmed.size()))));
     }
 
     /** Why it proves nothing; empty when it proves. */

@@ -54,9 +54,11 @@ final class Faulty {
     void plan(List<TimedFault> faults) {
         for (TimedFault fault : faults) {
             if (fault.fault() instanceof Fault.OldDisk old)
-                engine.at(fault.at().minus(old.age()).toNanos(), () -> old.nodes()
-                        .forEach(name ->
-                                oldDisks.put(name, fleet.node(name).disk().image())));
+                engine.at(
+                        fault.at().minus(old.age()).toNanos(),
+                        () -> old.nodes()
+                                .forEach(name -> oldDisks.put(
+                                        name, fleet.node(name).disk().image())));
             engine.at(fault.at().toNanos(), () -> begin(fault));
         }
     }
@@ -98,8 +100,11 @@ final class Faulty {
             case Fault.EmptyDisk(var nodes, Duration lasting) ->
                 outage(nodes, SimulatedNode::crash, node -> node.disk().wipe());
             case Fault.OldDisk(var nodes, Duration age, Duration lasting) ->
-                outage(nodes, SimulatedNode::crash, node -> Optional.ofNullable(oldDisks.get(node.name()))
-                        .ifPresent(image -> node.disk().restore(image)));
+                outage(
+                        nodes,
+                        SimulatedNode::crash,
+                        node -> Optional.ofNullable(oldDisks.get(node.name()))
+                                .ifPresent(image -> node.disk().restore(image)));
             case Fault.SwapDisks(var nodes, Duration lasting) -> swap(nodes);
             case Fault.Upgrade(var nodes, int version, Duration downtime) -> {
                 Runnable start = outage(nodes, SimulatedNode::stop, node -> node.speak(version));
@@ -108,11 +113,15 @@ final class Faulty {
             }
             case Fault.Freeze(var nodes, Duration lasting) -> freeze(nodes);
             case Fault.SlowCpu(var nodes, double factor, Duration lasting) ->
-                each(nodes, node -> node.machine().slow(factor), node -> node.machine()
-                        .slow(1));
+                each(
+                        nodes,
+                        node -> node.machine().slow(factor),
+                        node -> node.machine().slow(1));
             case Fault.SlowDisk(var nodes, double factor, Duration lasting) ->
-                each(nodes, node -> node.disk().slow(factor), node -> node.disk()
-                        .slow(1));
+                each(
+                        nodes,
+                        node -> node.disk().slow(factor),
+                        node -> node.disk().slow(1));
             case Fault.FullDisk(var nodes, long free, Duration lasting) ->
                 each(nodes, node -> node.disk().full(free), node -> node.disk().full(Long.MAX_VALUE));
             case Fault.ReadErrors(var nodes, double share, Duration lasting) ->
@@ -125,11 +134,15 @@ final class Faulty {
             case Fault.MisdirectedWrite(var nodes, int times) -> times(nodes, times, ModelledDisk::misdirectNextWrite);
             case Fault.LostRename(var nodes, int times) -> times(nodes, times, ModelledDisk::loseNextRename);
             case Fault.ClockSkew(var nodes, Duration offset, Duration lasting) ->
-                each(nodes, node -> node.time().jump(offset.toNanos()), node -> node.time()
-                        .jump(-offset.toNanos()));
+                each(
+                        nodes,
+                        node -> node.time().jump(offset.toNanos()),
+                        node -> node.time().jump(-offset.toNanos()));
             case Fault.ClockDrift(var nodes, double ppm, Duration lasting) ->
-                each(nodes, node -> node.time().drift(engine.now(), within(ppm)), node -> node.time()
-                        .drift(engine.now(), 0));
+                each(
+                        nodes,
+                        node -> node.time().drift(engine.now(), within(ppm)),
+                        node -> node.time().drift(engine.now(), 0));
             case Fault.ClockJump(var nodes, Duration by) ->
                 once(nodes, node -> node.time().jump(by.toNanos()));
             case Fault.Byzantine byzantine -> lies.tell(byzantine);
@@ -185,8 +198,10 @@ final class Faulty {
     }
 
     private Runnable failing(List<String> names, ModelledDisk.Operation operation, double share) {
-        return each(names, node -> node.disk().fail(operation, share), node -> node.disk()
-                .fail(operation, 0));
+        return each(
+                names,
+                node -> node.disk().fail(operation, share),
+                node -> node.disk().fail(operation, 0));
     }
 
     /** Takes machines down; {@code meanwhile} is done to each before it starts again. */
@@ -305,8 +320,9 @@ final class Faulty {
         List<String> names = fleet.names();
         for (Disturbance one : List.copyOf(network.disturbances())) {
             LinkSet where = one.where();
-            boolean touches = names.stream().anyMatch(from -> names.stream()
-                    .anyMatch(to -> healed.contains(from, to) && where.contains(from, to)));
+            boolean touches = names.stream()
+                    .anyMatch(from ->
+                            names.stream().anyMatch(to -> healed.contains(from, to) && where.contains(from, to)));
             if (!touches) continue;
             network.lift(engine.now(), one);
             LinkSet rest = (from, to) -> where.contains(from, to) && !healed.contains(from, to);

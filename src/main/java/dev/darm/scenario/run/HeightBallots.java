@@ -81,12 +81,11 @@ final class HeightBallots {
     }
 
     private TreeMap<String, Optional<Hash>> in(Vote.Type type, int round) {
-        TreeMap<Integer, TreeMap<String, Optional<Hash>>> rounds =
-                switch (type) {
-                    case PREVOTE -> prevotes;
-                    case PRECOMMIT -> precommits;
-                    case ENDORSE -> endorsements;
-                };
+        TreeMap<Integer, TreeMap<String, Optional<Hash>>> rounds = switch (type) {
+            case PREVOTE -> prevotes;
+            case PRECOMMIT -> precommits;
+            case ENDORSE -> endorsements;
+        };
         return rounds.computeIfAbsent(round, any -> new TreeMap<>());
     }
 }

@@ -194,13 +194,11 @@ final class Lies implements Wiring.Tampering {
                         instanceof PeerMessage.Spoken(String name, ConsensusMessage said))
                 || liar.key().isEmpty()) return Optional.empty();
         boolean other = to.index() % 2 == 1;
-        Optional<ConsensusMessage> told =
-                switch (said) {
-                    case Proposal proposal ->
-                        proposed(proposal, other, liar.key().get());
-                    case Vote vote ->
-                        voted(vote, other, onlyTwins, liar.chainId(), liar.key().get());
-                };
+        Optional<ConsensusMessage> told = switch (said) {
+            case Proposal proposal -> proposed(proposal, other, liar.key().get());
+            case Vote vote ->
+                voted(vote, other, onlyTwins, liar.chainId(), liar.key().get());
+        };
         return told.map(
                 message -> parcel.with(Disguise.saying(parcel.content(), new PeerMessage.Spoken(name, message))));
     }

@@ -183,12 +183,14 @@ public final class SimulatedNode {
         parts.seen().passed.merge(point, 1L, Long::sum);
         double chance = chances.getOrDefault(point, 0.0);
         if (chance == 0) return false;
-        RandomGenerator draw = draws.computeIfAbsent(point, any -> engine.options()
-                .seed()
-                .of("chaos")
-                .of(name())
-                .of(point.word())
-                .generator());
+        RandomGenerator draw = draws.computeIfAbsent(
+                point,
+                any -> engine.options()
+                        .seed()
+                        .of("chaos")
+                        .of(name())
+                        .of(point.word())
+                        .generator());
         if (draw.nextDouble() >= chance) return false;
         parts.seen().fired.merge(point, 1L, Long::sum);
         engine.happened(machine, EventKind.FAULT, name(), point.word(), 0);

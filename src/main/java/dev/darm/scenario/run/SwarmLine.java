@@ -38,8 +38,10 @@ record SwarmLine(Engine engine) {
 
     /** {@code then} is not called when no reply comes. */
     void ask(SimulatedNode node, Function<ActorRef<SwarmReply>, SwarmCommand> request, Consumer<SwarmReply> then) {
-        step(node, door -> door.request(request)
-                .thenAccept(reply -> engine.at(engine.localNow(), () -> then.accept(reply))));
+        step(
+                node,
+                door -> door.request(request)
+                        .thenAccept(reply -> engine.at(engine.localNow(), () -> then.accept(reply))));
     }
 
     /** Takes the reply of a door, or why there is none. */
@@ -50,10 +52,13 @@ record SwarmLine(Engine engine) {
     /** {@code then} is not called when the node does not run. */
     <T> void call(
             SimulatedNode node, Function<SwarmDoor, ? extends CompletionStage<? extends T>> request, Replied<T> then) {
-        step(node, door -> CompletableFuture.completedStage(door)
-                .thenCompose(open -> request.apply(open).<T>thenApply(reply -> reply))
-                .whenComplete((reply, failure) -> engine.at(
-                        engine.localNow(), () -> then.with(reply, failure == null ? null : Stages.cause(failure)))));
+        step(
+                node,
+                door -> CompletableFuture.completedStage(door)
+                        .thenCompose(open -> request.apply(open).<T>thenApply(reply -> reply))
+                        .whenComplete((reply, failure) -> engine.at(
+                                engine.localNow(),
+                                () -> then.with(reply, failure == null ? null : Stages.cause(failure)))));
     }
 
     /**

@@ -254,9 +254,11 @@ final class Working {
         private void write() {
             long at = engine.now();
             if (at >= end) return;
-            step(node, port -> port.branches()
-                    .append(work.branch(), "text", List.of(work.value()))
-                    .thenAccept(view -> appended(view.ids().getFirst())));
+            step(
+                    node,
+                    port -> port.branches()
+                            .append(work.branch(), "text", List.of(work.value()))
+                            .thenAccept(view -> appended(view.ids().getFirst())));
             engine.at(at + work.every().toNanos(), this::write);
         }
 
@@ -267,10 +269,12 @@ final class Working {
         }
 
         private void look() {
-            step(node, port -> port.branches().all().thenAccept(view -> {
-                long at = engine.localNow();
-                engine.at(at, () -> seen.point(seen.roots, node.name(), at, view.pending()));
-            }));
+            step(
+                    node,
+                    port -> port.branches().all().thenAccept(view -> {
+                        long at = engine.localNow();
+                        engine.at(at, () -> seen.point(seen.roots, node.name(), at, view.pending()));
+                    }));
             engine.at(engine.now() + LOOK_EVERY, this::look);
         }
     }

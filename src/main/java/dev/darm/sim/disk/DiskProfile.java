@@ -120,8 +120,11 @@ public record DiskProfile(
 
         private long nanos(String key) {
             return number(
-                    key, "a duration of 1 ns to 1 minute, such as 2 ms", 1, MINUTE, path -> config.getDuration(path)
-                            .toNanos());
+                    key,
+                    "a duration of 1 ns to 1 minute, such as 2 ms",
+                    1,
+                    MINUTE,
+                    path -> config.getDuration(path).toNanos());
         }
 
         private long bytes(String key, long least, long most) {

@@ -158,12 +158,11 @@ final class Mount implements Disk {
         return named("open", path, (at, now) -> {
             if (isRoot(at)) throw new DiskRefusal(DiskRefusal.IS_A_FOLDER);
             FolderNode folder = folderOf(at);
-            FileNode file =
-                    switch (folder.seen.get(name(at))) {
-                        case null -> create(folder, at, now);
-                        case FileNode there -> there;
-                        case FolderNode inner -> throw new DiskRefusal(DiskRefusal.IS_A_FOLDER);
-                    };
+            FileNode file = switch (folder.seen.get(name(at))) {
+                case null -> create(folder, at, now);
+                case FileNode there -> there;
+                case FolderNode inner -> throw new DiskRefusal(DiskRefusal.IS_A_FOLDER);
+            };
             spendCall();
             return new OpenFile(this, disk, at, file);
         });

@@ -60,12 +60,11 @@ final class PowerCut {
         byte[] before = file.stored.page(number);
         byte[] after = file.seen.page(number);
         int sectors = Pages.BYTES / atomicBytes;
-        int outcome =
-                switch (luck) {
-                    case ALL_LOST -> 0;
-                    case ALL_KEPT -> 1;
-                    case MIXED -> random.nextInt(sectors > 1 ? 3 : 2);
-                };
+        int outcome = switch (luck) {
+            case ALL_LOST -> 0;
+            case ALL_KEPT -> 1;
+            case MIXED -> random.nextInt(sectors > 1 ? 3 : 2);
+        };
         long offset = (long) number * Pages.BYTES;
         if (outcome == 0) {
             witness.saw("lost page", name, offset, Pages.BYTES);
@@ -102,12 +101,11 @@ final class PowerCut {
         Luck luck = luck();
         int inOrder = random.nextBoolean() ? random.nextInt(pending.size() + 1) : -1;
         for (int i = 0; i < pending.size(); i++) {
-            boolean kept =
-                    switch (luck) {
-                        case ALL_LOST -> false;
-                        case ALL_KEPT -> true;
-                        case MIXED -> inOrder >= 0 ? i < inOrder : random.nextBoolean();
-                    };
+            boolean kept = switch (luck) {
+                case ALL_LOST -> false;
+                case ALL_KEPT -> true;
+                case MIXED -> inOrder >= 0 ? i < inOrder : random.nextBoolean();
+            };
             NameChange change = pending.get(i);
             if (kept) change.store(Undo.NEVER);
             else witness.saw("lost name", change.name(), 0, 0);

@@ -90,12 +90,11 @@ public final class LostMessages {
         String message = inside(lost.message()).getClass().getName();
         if (!judged.test(message) || !up() || lost instanceof DeadLetter && mayBe(lost.recipient())) return;
         if (lost instanceof UnhandledMessage && forged.getAsBoolean()) return;
-        String what =
-                switch (lost) {
-                    case Dropped dropped -> "was dropped (" + dropped.reason() + ")";
-                    case UnhandledMessage unhandled -> "was not handled";
-                    default -> "did not arrive: there is no such actor any more";
-                };
+        String what = switch (lost) {
+            case Dropped dropped -> "was dropped (" + dropped.reason() + ")";
+            case UnhandledMessage unhandled -> "was not handled";
+            default -> "did not arrive: there is no such actor any more";
+        };
         String told = "on %s at %s a %s from %s to %s %s"
                 .formatted(
                         node,

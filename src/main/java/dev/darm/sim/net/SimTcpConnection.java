@@ -167,8 +167,10 @@ final class SimTcpConnection extends AbstractActor {
                     getContext().unwatch(getSender());
                     announce();
                 })
-                .match(ReceiveTimeout.class, any -> handler == null, unregistered -> getContext()
-                        .stop(getSelf()))
+                .match(
+                        ReceiveTimeout.class,
+                        any -> handler == null,
+                        unregistered -> getContext().stop(getSelf()))
                 .match(Refused.class, refused -> {
                     commander.tell(refused.failure(), getSelf());
                     getContext().stop(getSelf());

@@ -28,8 +28,9 @@ public final class SimUdp extends AbstractActor {
                 .match(Udp.SimpleSender.class, this::open)
                 .match(UdpConnected.Connect.class, this::open)
                 .match(Udp.Command.class, other -> getSender().tell(new Udp.CommandFailed(other), getSelf()))
-                .match(UdpConnected.Command.class, other -> getSender()
-                        .tell(new UdpConnected.CommandFailed(other), getSelf()))
+                .match(
+                        UdpConnected.Command.class,
+                        other -> getSender().tell(new UdpConnected.CommandFailed(other), getSelf()))
                 .build();
     }
 

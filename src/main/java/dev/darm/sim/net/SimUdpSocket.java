@@ -122,10 +122,14 @@ final class SimUdpSocket extends AbstractActor {
                     hand();
                 })
                 // the system refuses it, and Akka's actor does not outlive that
-                .match(Udp.Send.class, send -> send.payload().size() > MOST, send -> getContext()
-                        .stop(getSelf()))
-                .match(UdpConnected.Send.class, send -> send.payload().size() > MOST, send -> getContext()
-                        .stop(getSelf()))
+                .match(
+                        Udp.Send.class,
+                        send -> send.payload().size() > MOST,
+                        send -> getContext().stop(getSelf()))
+                .match(
+                        UdpConnected.Send.class,
+                        send -> send.payload().size() > MOST,
+                        send -> getContext().stop(getSelf()))
                 .match(Udp.Send.class, send -> {
                     if (!send(send.payload(), send.target())) getSender().tell(new Udp.CommandFailed(send), getSelf());
                     else if (send.wantsAck()) getSender().tell(send.ack(), getSelf());

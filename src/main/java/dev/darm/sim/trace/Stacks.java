@@ -13,9 +13,10 @@ final class Stacks {
     private Stacks() {}
 
     static List<String> here() {
-        return StackWalker.getInstance().walk(frames -> frames.dropWhile(frame -> OWN.contains(frame.getClassName()))
-                .limit(FRAMES)
-                .map(frame -> frame.toStackTraceElement().toString())
-                .toList());
+        return StackWalker.getInstance()
+                .walk(frames -> frames.dropWhile(frame -> OWN.contains(frame.getClassName()))
+                        .limit(FRAMES)
+                        .map(frame -> frame.toStackTraceElement().toString())
+                        .toList());
     }
 }

@@ -202,8 +202,9 @@ final class IdleLoops {
                         .filter(named -> named.flags().has(AccessFlag.FINAL))
                         .isPresent()
                 || isOfScala(owner)
-                        && owner.fields().stream().anyMatch(field -> field.fieldName()
-                                .equalsString(getter.methodName().stringValue()));
+                        && owner.fields().stream()
+                                .anyMatch(field -> field.fieldName()
+                                        .equalsString(getter.methodName().stringValue()));
     }
 
     private static boolean isOfScala(ClassModel type) {
@@ -220,9 +221,12 @@ final class IdleLoops {
 
     /** A class and those above it, each read when it is wanted; none of the JDK, and none that is not on the class path. */
     private Stream<ClassModel> lineage(String name) {
-        return Stream.iterate(model(name), Optional::isPresent, below -> below.flatMap(ClassModel::superclass)
-                        .map(ClassEntry::asInternalName)
-                        .flatMap(this::model))
+        return Stream.iterate(
+                        model(name),
+                        Optional::isPresent,
+                        below -> below.flatMap(ClassModel::superclass)
+                                .map(ClassEntry::asInternalName)
+                                .flatMap(this::model))
                 .map(Optional::orElseThrow);
     }
 

@@ -33,9 +33,11 @@ final class JdkClasses implements ClassFileTransformer {
     private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
     private static final ClassDesc SOURCE = ClassDesc.of("java.time.InstantSource");
 
-    private static final ClassTransform INSTANT = answering("currentInstant", code -> source(code)
-            .invokeinterface(SOURCE, "instant", MethodTypeDesc.of(ClassDesc.of("java.time.Instant")))
-            .areturn());
+    private static final ClassTransform INSTANT = answering(
+            "currentInstant",
+            code -> source(code)
+                    .invokeinterface(SOURCE, "instant", MethodTypeDesc.of(ClassDesc.of("java.time.Instant")))
+                    .areturn());
 
     private static final ClassTransform SEQUENTIAL =
             answering("isParallel", code -> code.iconst_0().ireturn());
@@ -131,9 +133,10 @@ final class JdkClasses implements ClassFileTransformer {
         if (element instanceof InvokeInstruction call
                 && call.owner().name().equalsString("java/util/Date")
                 && call.name().equalsString("<init>"))
-            isInWorld(code).ifThen(inWorld -> source(inWorld.dup())
-                    .invokeinterface(SOURCE, "millis", MethodTypeDesc.of(CD_long))
-                    .invokevirtual(call.owner().asSymbol(), "setTime", MethodTypeDesc.of(CD_void, CD_long)));
+            isInWorld(code)
+                    .ifThen(inWorld -> source(inWorld.dup())
+                            .invokeinterface(SOURCE, "millis", MethodTypeDesc.of(CD_long))
+                            .invokevirtual(call.owner().asSymbol(), "setTime", MethodTypeDesc.of(CD_void, CD_long)));
     }
 
     static CodeBuilder isInWorld(CodeBuilder code) {

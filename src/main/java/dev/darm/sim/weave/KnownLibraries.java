@@ -19,8 +19,9 @@ final class KnownLibraries {
 
     private static final List<Library> ALL = List.of(
             // it makes its schedulers anew when they are next used
-            new Library("reactor.core.scheduler.Schedulers", type -> type.getMethod("shutdownNow")
-                    .invoke(null)),
+            new Library(
+                    "reactor.core.scheduler.Schedulers",
+                    type -> type.getMethod("shutdownNow").invoke(null)),
             // it would find the pools of earlier runs gone, at a moment that the garbage collector decides
             new Library("org.apache.commons.pool2.impl.EvictionTimer", KnownLibraries::clearMaps));
 

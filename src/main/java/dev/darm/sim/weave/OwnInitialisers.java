@@ -120,11 +120,15 @@ final class OwnInitialisers {
                 method -> method.transformCode(
                         initialiser.code().orElseThrow(), keepingTheObject.andThen(new Uses(false))));
         if (ProcessBound.isObject(model))
-            type.withMethodBody(INITIALISER, MTD_void, ClassFile.ACC_STATIC, code -> code.new_(self)
-                    .dup()
-                    .invokespecial(self, INIT_NAME, MTD_void)
-                    .putstatic(self, MODULE, self)
-                    .return_());
+            type.withMethodBody(
+                    INITIALISER,
+                    MTD_void,
+                    ClassFile.ACC_STATIC,
+                    code -> code.new_(self)
+                            .dup()
+                            .invokespecial(self, INIT_NAME, MTD_void)
+                            .putstatic(self, MODULE, self)
+                            .return_());
     }
 
     private final class Uses implements CodeTransform {

@@ -135,11 +135,16 @@ public final class ThreadValues {
     /** Opens packages of the JDK to a class in a loader of its own: opened to the class path, an application would be allowed in its tests what it is not in production. */
     static void install(Instrumentation instrumentation) throws ReflectiveOperationException {
         MethodTypeDesc lookup = MethodTypeDesc.of(ConstantDescs.CD_MethodHandles_Lookup);
-        byte[] bytes = ClassFile.of().build(ClassDesc.of("Key"), type -> type.withFlags(ClassFile.ACC_PUBLIC)
-                .withMethodBody(
-                        "lookup", lookup, ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC, code -> code.invokestatic(
-                                        ConstantDescs.CD_MethodHandles, "lookup", lookup)
-                                .areturn()));
+        byte[] bytes = ClassFile.of()
+                .build(
+                        ClassDesc.of("Key"),
+                        type -> type.withFlags(ClassFile.ACC_PUBLIC)
+                                .withMethodBody(
+                                        "lookup",
+                                        lookup,
+                                        ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
+                                        code -> code.invokestatic(ConstantDescs.CD_MethodHandles, "lookup", lookup)
+                                                .areturn()));
         Class<?> key = new ClassLoader(null) {
             Class<?> defined() {
                 return defineClass("Key", bytes, 0, bytes.length);

@@ -267,13 +267,17 @@ final class Weaver implements ClassFileTransformer {
      * is work of the machine.
      */
     private static void addExecutor(ClassBuilder type) {
-        type.withMethodBody("defaultExecutor", MethodTypeDesc.of(EXECUTOR), ClassFile.ACC_PUBLIC, code -> code.aload(0)
-                .invokespecial(
-                        ClassDesc.of("java.util.concurrent.CompletableFuture"),
-                        "defaultExecutor",
-                        MethodTypeDesc.of(EXECUTOR))
-                .invokestatic(SEAM, "executor", MethodTypeDesc.of(EXECUTOR, EXECUTOR))
-                .areturn());
+        type.withMethodBody(
+                "defaultExecutor",
+                MethodTypeDesc.of(EXECUTOR),
+                ClassFile.ACC_PUBLIC,
+                code -> code.aload(0)
+                        .invokespecial(
+                                ClassDesc.of("java.util.concurrent.CompletableFuture"),
+                                "defaultExecutor",
+                                MethodTypeDesc.of(EXECUTOR))
+                        .invokestatic(SEAM, "executor", MethodTypeDesc.of(EXECUTOR, EXECUTOR))
+                        .areturn());
     }
 
     /** Adds a method {@code execute} to a pool, by which a machine's work stays the machine's. */
@@ -373,11 +377,16 @@ final class Weaver implements ClassFileTransformer {
 
     private static void onNamedPlace(CodeBuilder code, InvokeInstruction call) {
         ClassDesc address = ClassDesc.of("java.net.InetAddress");
-        inWorld(code, call, () -> code.swap()
-                .invokestatic(HOSTS, "sought", MethodTypeDesc.of(address, ConstantDescs.CD_String))
-                .swap()
-                .invokespecial(
-                        call.owner().asSymbol(), "<init>", MethodTypeDesc.of(CD_void, address, ConstantDescs.CD_int)));
+        inWorld(
+                code,
+                call,
+                () -> code.swap()
+                        .invokestatic(HOSTS, "sought", MethodTypeDesc.of(address, ConstantDescs.CD_String))
+                        .swap()
+                        .invokespecial(
+                                call.owner().asSymbol(),
+                                "<init>",
+                                MethodTypeDesc.of(CD_void, address, ConstantDescs.CD_int)));
     }
 
     /** Writes {@code call} for outside of a world, and has {@code instead} write what is done in one. */

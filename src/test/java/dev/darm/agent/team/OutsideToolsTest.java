@@ -91,7 +91,8 @@ class OutsideToolsTest {
                     .containsExactly(new TeamTool.Excerpt("other add", "5"));
         }
 
-        assertThat(sent).hasSize(3 + 1 + 4).allMatch(request -> "Bearer k"
-                .equals(request.headers().get("Authorization")));
+        assertThat(sent)
+                .hasSize(3 + 1 + 4)
+                .allMatch(request -> "Bearer k".equals(request.headers().get("Authorization")));
     }
 }

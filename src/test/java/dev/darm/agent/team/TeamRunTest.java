@@ -519,8 +519,9 @@ class TeamRunTest {
                 "layers = [{ name = one, agents = [{ name = a, role = anna, tools = [recall], memory = \"law/\" }, { name = b, role = bert, tools = [recall] }] }]",
                 "Look");
 
-        assertThat(bench.world.calls).hasSize(2).allMatch(call -> call.prompt()
-                .contains(call.prompt().contains("anna") ? "from law/" : "from all"));
+        assertThat(bench.world.calls)
+                .hasSize(2)
+                .allMatch(call -> call.prompt().contains(call.prompt().contains("anna") ? "from law/" : "from all"));
     }
 
     @ParameterizedTest

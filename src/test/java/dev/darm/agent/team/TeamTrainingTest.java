@@ -123,8 +123,10 @@ class TeamTrainingTest {
                 .extracting(version ->
                         version.team().layers().getFirst().agents().getFirst().prompt())
                 .containsExactly("Be brief.", "Be brief. Add both numbers.");
-        assertThat(criticsPrompts()).hasSize(2).allMatch(prompt -> TeamTraining.Part.LESSON.of(TASKS).stream()
-                .anyMatch(lesson -> prompt.contains("The task: " + lesson.task())));
+        assertThat(criticsPrompts())
+                .hasSize(2)
+                .allMatch(prompt -> TeamTraining.Part.LESSON.of(TASKS).stream()
+                        .anyMatch(lesson -> prompt.contains("The task: " + lesson.task())));
         assertThat(bench.workshop.router().known().getFirst().outcomes())
                 .as("the router learns from lessons alone")
                 .isBetween(1L, (long) TeamTraining.Part.LESSON.of(TASKS).size());

@@ -238,8 +238,9 @@ class EverydayFormatsTest {
         assertThat(text("a.json", note.formatted(false)))
                 .isEqualTo("---\ntitle: Bike\n---\n\nThe code is 1111.\n\n- [ ] Oil it\n- Done: Lock it");
         assertThatThrownBy(() -> text("a.json", note.formatted(true)))
-                .isInstanceOfSatisfying(NotConverted.class, e -> assertThat(e.isOfAnotherFormat(FileFormat.KEEP))
-                        .isFalse());
+                .isInstanceOfSatisfying(
+                        NotConverted.class,
+                        e -> assertThat(e.isOfAnotherFormat(FileFormat.KEEP)).isFalse());
         assertThatThrownBy(() -> text("a.html", """
                 <div class=note><div class=heading><div class=meta-icons><span class=trashed></span></div></div>The code is 1111.</div>""")).hasMessage("it holds no text");
     }

@@ -126,8 +126,9 @@ class NodeApiTest {
         NodeApi api = new NodeApi(both(), Optional.empty());
 
         assertThat(api.getFromAll(both(), "/darm/status", Duration.ofSeconds(2), Duration.ofMinutes(1)))
-                .satisfiesExactly(silent -> assertThat(silent).isEmpty(), said -> assertThat(said)
-                        .isPresent());
+                .satisfiesExactly(
+                        silent -> assertThat(silent).isEmpty(),
+                        said -> assertThat(said).isPresent());
     }
 
     @Test

@@ -85,9 +85,10 @@ class NutServerTest {
                         .withMessageContaining("no UPS shed");
 
                 driver.close();
-                await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThatIOException()
-                        .isThrownBy(sensor::measure)
-                        .withMessageContaining("driver of cellar does not run"));
+                await().atMost(Duration.ofSeconds(20))
+                        .untilAsserted(() -> assertThatIOException()
+                                .isThrownBy(sensor::measure)
+                                .withMessageContaining("driver of cellar does not run"));
             }
         }
     }

@@ -55,8 +55,9 @@ class RaplSensorTest {
 
         assertThat(RaplSensor.used(before, (before + used) % range, range)).isEqualTo(used);
         assertThat(RaplSensor.used(start, drawn, range))
-                .satisfiesAnyOf(joules -> assertThat(joules).isNotNegative(), joules -> assertThat(joules)
-                        .isNaN());
+                .satisfiesAnyOf(
+                        joules -> assertThat(joules).isNotNegative(),
+                        joules -> assertThat(joules).isNaN());
     }
 
     @Test

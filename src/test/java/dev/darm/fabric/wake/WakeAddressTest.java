@@ -75,10 +75,11 @@ class WakeAddressTest {
         "x86-gpu, poe:snmp://public@switch/3"
     })
     void aMachineIsNotPairedWithAWayThatCannotWakeIt(String device, String address) {
-        assertThat(device(device).refusal(WakeAddress.parse(address))).hasValueSatisfying(words -> assertThat(words)
-                .contains("cannot wake a " + device + ": ")
-                .contains("This works: ")
-                .doesNotContain("public"));
+        assertThat(device(device).refusal(WakeAddress.parse(address)))
+                .hasValueSatisfying(words -> assertThat(words)
+                        .contains("cannot wake a " + device + ": ")
+                        .contains("This works: ")
+                        .doesNotContain("public"));
     }
 
     @ParameterizedTest

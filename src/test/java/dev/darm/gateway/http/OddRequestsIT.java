@@ -238,8 +238,10 @@ class OddRequestsIT {
                         .filter(endpoint -> endpoint.method().equals("GET") && endpoint != Endpoint.EVENTS)
                         .map(Endpoint::path)
                         .toList())
-                .flatMap(template -> word.list().ofSize(4).map(words -> words.stream()
-                        .reduce(template, (left, next) -> left.replaceFirst("\\{\\w+}", next))));
+                .flatMap(template -> word.list()
+                        .ofSize(4)
+                        .map(words ->
+                                words.stream().reduce(template, (left, next) -> left.replaceFirst("\\{\\w+}", next))));
         Arbitrary<String> query = Arbitraries.maps(Arbitraries.of(PARAMETERS), word)
                 .ofMaxSize(2)
                 .map(all -> all.entrySet().stream()
@@ -259,8 +261,9 @@ class OddRequestsIT {
                 return all;
             }));
         }
-        return values.flatMap(
-                all -> Arbitraries.integers().between(0, 3 * fields.size()).map(left -> {
+        return values.flatMap(all -> Arbitraries.integers()
+                .between(0, 3 * fields.size())
+                .map(left -> {
                     List<String> kept = new ArrayList<>(all);
                     if (left < all.size()) kept.remove((int) left);
                     return "{" + String.join(", ", kept) + "}";

@@ -31,12 +31,14 @@ class GraphToolsTest {
                         .addObject()
                         .put("uri", "agent:alice/-/-/" + number)
                         .put("heading", "boat" + number);
-        BOAT.matcher(path).results().forEach(named -> reply.withArrayProperty("entities")
-                .addObject()
-                .put("name", named.group(1))
-                .putArray("observations")
-                .addObject()
-                .put("text", "has a mast"));
+        BOAT.matcher(path)
+                .results()
+                .forEach(named -> reply.withArrayProperty("entities")
+                        .addObject()
+                        .put("name", named.group(1))
+                        .putArray("observations")
+                        .addObject()
+                        .put("text", "has a mast"));
         return reply;
     }
 

@@ -44,10 +44,12 @@ class ExportedMemoryTest {
                 .put("id", before.claim().id().hex())
                 .put("text", before.claim().text())
                 .put("standing", "HELD");
-        before.claim().triple().ifPresent(triple -> entry.putObject("triple")
-                .put("subject", triple.subject())
-                .put("relation", triple.relation())
-                .put("object", triple.object()));
+        before.claim()
+                .triple()
+                .ifPresent(triple -> entry.putObject("triple")
+                        .put("subject", triple.subject())
+                        .put("relation", triple.relation())
+                        .put("object", triple.object()));
         entry.putArray("sources").addObject().put("uri", before.source().uri()).put("heading", before.heading());
         ExportedMemory memory = new ExportedMemory(Optional.empty());
         memory.add(entry);

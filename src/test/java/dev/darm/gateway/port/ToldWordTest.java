@@ -55,8 +55,10 @@ final class ToldWordTest {
         ToldWord told = ToldWord.taken(read(signed("listens on port 4410")), NOW.plusSeconds(90), 0);
 
         assertThat(told.uri()).startsWith("agent:" + ALICE + "/-/monday/2026-03-04-");
-        assertThat(told.passages()).singleElement().satisfies(passage -> assertThat(ClaimExtractor.extract(passage))
-                .isNotEmpty());
+        assertThat(told.passages())
+                .singleElement()
+                .satisfies(
+                        passage -> assertThat(ClaimExtractor.extract(passage)).isNotEmpty());
     }
 
     @Test

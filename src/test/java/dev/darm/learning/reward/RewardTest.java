@@ -121,8 +121,9 @@ class RewardTest {
         }
 
         // V0 = 0.9 V1, and V1 = 2 + 0.9 · V0 / 2
-        assertThat(graph.actions(0)).hasEntrySatisfying("go", action -> assertThat(action.value())
-                .isCloseTo(0.9 * 2 / (1 - 0.405), within(1e-3)));
+        assertThat(graph.actions(0))
+                .hasEntrySatisfying(
+                        "go", action -> assertThat(action.value()).isCloseTo(0.9 * 2 / (1 - 0.405), within(1e-3)));
     }
 
     @ParameterizedTest

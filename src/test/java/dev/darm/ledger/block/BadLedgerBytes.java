@@ -39,20 +39,26 @@ public final class BadLedgerBytes {
         Instant now = chain.tip().time().plusSeconds(1);
         return List.of(
                 malformed(
-                        "ledger proof", chain.prove(2, 0).bytes(), bytes -> ByteReader.readAll(bytes, LedgerProof::read)
-                                .refusal(genesis)),
-                malformed("proof with a hand-over", chain.prove(3, 0).bytes(), bytes -> ByteReader.readAll(
-                                bytes, LedgerProof::read)
-                        .refusal(genesis)),
+                        "ledger proof",
+                        chain.prove(2, 0).bytes(),
+                        bytes -> ByteReader.readAll(bytes, LedgerProof::read).refusal(genesis)),
+                malformed(
+                        "proof with a hand-over",
+                        chain.prove(3, 0).bytes(),
+                        bytes -> ByteReader.readAll(bytes, LedgerProof::read).refusal(genesis)),
                 malformed(
                         "light block",
                         chain.light(2).orElseThrow().bytes(),
                         bytes -> refusal(
                                 client.verify(Trusted.of(genesis), ByteReader.readAll(bytes, LightBlock::read), now))),
-                malformed("evidence", evidence().bytes(), bytes -> ByteReader.readAll(bytes, Evidence::read)
-                        .refusal(SET, CHAIN)),
-                malformed("change of a seat", seat().bytes(), bytes -> ByteReader.readAll(bytes, SeatChange::read)
-                        .refusal(SET, SET.hash(), CHAIN)),
+                malformed(
+                        "evidence",
+                        evidence().bytes(),
+                        bytes -> ByteReader.readAll(bytes, Evidence::read).refusal(SET, CHAIN)),
+                malformed(
+                        "change of a seat",
+                        seat().bytes(),
+                        bytes -> ByteReader.readAll(bytes, SeatChange::read).refusal(SET, SET.hash(), CHAIN)),
                 malformed(
                         "genesis",
                         genesis.bytes(),

@@ -103,12 +103,11 @@ class ChainDamageTest {
             byte[] bytes = Files.readAllBytes(file);
             int at = indexOf(bytes, record);
             if (at < 0) continue;
-            int victim =
-                    switch (where) {
-                        case "length" -> at - 5;
-                        case "checksum" -> at - 1;
-                        default -> at + record.length / 2;
-                    };
+            int victim = switch (where) {
+                case "length" -> at - 5;
+                case "checksum" -> at - 1;
+                default -> at + record.length / 2;
+            };
             bytes[victim] ^= 4;
             Files.write(file, bytes);
             return;
@@ -194,9 +193,10 @@ class ChainDamageTest {
     void aLogCutShortIsRefusedWithTheFirstMissingHeightAndGrowsBack() throws IOException {
         Files.delete(segments().getLast());
 
-        assertThatThrownBy(this::open).asInstanceOf(type(UnusableChain.class)).satisfies(refusal -> assertThat(
-                        refusal.height())
-                .hasValueSatisfying(height -> assertThat(height).isBetween(7L, 9L)));
+        assertThatThrownBy(this::open)
+                .asInstanceOf(type(UnusableChain.class))
+                .satisfies(refusal -> assertThat(refusal.height())
+                        .hasValueSatisfying(height -> assertThat(height).isBetween(7L, 9L)));
         assertThat(repair(this::honest).fetched()).endsWith((long) HEIGHT);
         assertWhole();
     }

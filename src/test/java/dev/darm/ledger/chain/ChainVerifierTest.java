@@ -148,8 +148,9 @@ class ChainVerifierTest {
         log.records.set(height, record);
 
         assertThat(VERIFIER.verify(log))
-                .isInstanceOfSatisfying(Verdict.Broken.class, broken -> assertThat(broken.height())
-                        .isEqualTo(height));
+                .isInstanceOfSatisfying(
+                        Verdict.Broken.class,
+                        broken -> assertThat(broken.height()).isEqualTo(height));
     }
 
     private static Instant later() throws IOException {

@@ -42,12 +42,11 @@ final class Equivocator implements ConsensusDriver.Liar {
             if (to == self) continue;
             Vote.Type type = random.nextBoolean() ? Vote.Type.PREVOTE : Vote.Type.PRECOMMIT;
             if (driver.fast.isPresent() && random.nextInt(3) == 0) type = Vote.Type.ENDORSE;
-            Optional<Hash> choice =
-                    switch (random.nextInt(3)) {
-                        case 0 -> Optional.empty();
-                        case 1 -> Optional.of(Hash.of("of nobody"));
-                        default -> id;
-                    };
+            Optional<Hash> choice = switch (random.nextInt(3)) {
+                case 0 -> Optional.empty();
+                case 1 -> Optional.of(Hash.of("of nobody"));
+                default -> id;
+            };
             driver.send(self, to, new ConsensusOutput.Voted<>(Words.vote(type, height, round, choice, self.key)));
             String value = "of " + self.name + " for " + to.name + " at " + height;
             driver.send(

@@ -170,15 +170,14 @@ final class ModelWalk {
     }
 
     private void say(ConsensusOutput<String> message) {
-        ConsensusInput<String> heard =
-                switch (message) {
-                    case ConsensusOutput.Offered<String>(var offer) -> new ConsensusInput.OfferHeard<>(offer);
-                    case ConsensusOutput.Voted<String>(var vote) -> new ConsensusInput.VoteHeard<>(vote);
-                    case ConsensusOutput.Certified<String>(var votes) -> new ConsensusInput.CertificateHeard<>(votes);
-                    case ConsensusOutput.Stated<String> stated ->
-                        new ConsensusInput.StatementHeard<>(stated.statement(), stated.values());
-                    default -> throw new AssertionError("nobody sends " + message);
-                };
+        ConsensusInput<String> heard = switch (message) {
+            case ConsensusOutput.Offered<String>(var offer) -> new ConsensusInput.OfferHeard<>(offer);
+            case ConsensusOutput.Voted<String>(var vote) -> new ConsensusInput.VoteHeard<>(vote);
+            case ConsensusOutput.Certified<String>(var votes) -> new ConsensusInput.CertificateHeard<>(votes);
+            case ConsensusOutput.Stated<String> stated ->
+                new ConsensusInput.StatementHeard<>(stated.statement(), stated.values());
+            default -> throw new AssertionError("nobody sends " + message);
+        };
         if (!pool.contains(heard)) pool.add(heard);
     }
 }

@@ -84,13 +84,12 @@ final class Mutator implements ConsensusDriver.Liar {
         int round = random.nextInt(3) == 0 ? near(offer.round()) : offer.round();
         int validRound =
                 random.nextInt(3) == 0 ? random.nextInt(round + 1) - 1 : Math.min(offer.validRound(), round - 1);
-        String value =
-                switch (random.nextInt(4)) {
-                    case 0 -> offer.value();
-                    case 1 -> "invalid";
-                    case 2 -> offer.value() + "'";
-                    default -> someValue(offer.value());
-                };
+        String value = switch (random.nextInt(4)) {
+            case 0 -> offer.value();
+            case 1 -> "invalid";
+            case 2 -> offer.value() + "'";
+            default -> someValue(offer.value());
+        };
         if (driver.fast.isEmpty())
             return new Offer<>(offer.height(), round, validRound, value, offer.validator(), Words.BLANK);
         return new Offer<>(

@@ -263,14 +263,13 @@ final class QuintRun {
         assertPin(core.valid(), cs.get("validRound"), cs.get("validValue"), where);
         if (notStarted) return;
         assertThat(core.round()).as(where).isEqualTo(cs.get("round").asInt());
-        Step step =
-                switch (cs.get("step").asText()) {
-                    case "ProposeStep" -> Step.PROPOSE;
-                    case "PrevoteStep" -> Step.PREVOTE;
-                    case "PrecommitStep" -> Step.PRECOMMIT;
-                    case "CommitStep" -> Step.DECIDED;
-                    default -> throw new AssertionError("unknown step in " + where);
-                };
+        Step step = switch (cs.get("step").asText()) {
+            case "ProposeStep" -> Step.PROPOSE;
+            case "PrevoteStep" -> Step.PREVOTE;
+            case "PrecommitStep" -> Step.PRECOMMIT;
+            case "CommitStep" -> Step.DECIDED;
+            default -> throw new AssertionError("unknown step in " + where);
+        };
         assertThat(core.step()).as(where).isEqualTo(step);
     }
 

@@ -95,9 +95,10 @@ public class ForkDetectorTest {
             assertThat(fork.evidence())
                     .extracting(Evidence::validator)
                     .containsExactly(KEYS.get(thief).publicKey(), KEYS.get(2).publicKey());
-            assertThat(fork.evidence()).allSatisfy(evidence -> assertThat(
-                            ChainState.of(GENESIS).refusal(evidence.payload(), (payload, set) -> Optional.empty()))
-                    .isEmpty());
+            assertThat(fork.evidence())
+                    .allSatisfy(evidence -> assertThat(ChainState.of(GENESIS)
+                                    .refusal(evidence.payload(), (payload, set) -> Optional.empty()))
+                            .isEmpty());
         });
     }
 
@@ -154,9 +155,10 @@ public class ForkDetectorTest {
             return source(theirs).block(height);
         });
 
-        assertThat(finding).isInstanceOfSatisfying(Finding.Forked.class, forked -> assertThat(
-                        forked.fork().common().height())
-                .isEqualTo(31));
+        assertThat(finding)
+                .isInstanceOfSatisfying(
+                        Finding.Forked.class,
+                        forked -> assertThat(forked.fork().common().height()).isEqualTo(31));
         assertThat(asked).doesNotHaveDuplicates().hasSizeLessThan(9);
     }
 
@@ -173,8 +175,10 @@ public class ForkDetectorTest {
     void aWitnessWhoseHeaderTooFewSignedIsNotBelieved() throws Exception {
         Chain ours = chain(9, 9, 0, HONEST);
         Finding few = compare(9, source(ours), source(chain(4, 9, 0, List.of(2, 3))));
-        assertThat(few).isInstanceOfSatisfying(Finding.Unproven.class, unproven -> assertThat(unproven.why())
-                .contains("the precommits hold power 2 of 4"));
+        assertThat(few)
+                .isInstanceOfSatisfying(
+                        Finding.Unproven.class,
+                        unproven -> assertThat(unproven.why()).contains("the precommits hold power 2 of 4"));
 
         LightBlock made = chain(4, 9, 0, List.of(1, 2, 3)).light(9).orElseThrow();
         LightBlock true9 = ours.light(9).orElseThrow();

@@ -114,8 +114,9 @@ class LedgerProofTest {
                 last.section(),
                 last.path(),
                 last.payload());
-        assertThat(without.refusal(genesis)).hasValueSatisfying(why -> assertThat(why)
-                .contains("follows the hand-over at 4, but the proof has the one at 2"));
+        assertThat(without.refusal(genesis))
+                .hasValueSatisfying(
+                        why -> assertThat(why).contains("follows the hand-over at 4, but the proof has the one at 2"));
     }
 
     @Test
@@ -179,8 +180,9 @@ class LedgerProofTest {
         assertThat(proof.refusal(trusted)).isEmpty();
         assertThat(bare.refusal(trusted)).isEmpty();
         assertThat(bare.refusal(genesis)).isPresent();
-        assertThat(proof.refusal(chain.block(1).block().hash())).hasValueSatisfying(why -> assertThat(why)
-                .contains("the block of height 2 with hash " + trusted, "not about the trusted one"));
+        assertThat(proof.refusal(chain.block(1).block().hash()))
+                .hasValueSatisfying(why -> assertThat(why)
+                        .contains("the block of height 2 with hash " + trusted, "not about the trusted one"));
     }
 
     @Test

@@ -121,8 +121,9 @@ class LightClientTest {
         Instant later = GENESIS.time().plus(Duration.ofDays(14));
 
         assertThat(client.verify(Trusted.of(GENESIS), chain.light(1).orElseThrow(), later))
-                .isInstanceOfSatisfying(Verdict.Invalid.class, invalid -> assertThat(invalid.why())
-                        .contains("is too old"));
+                .isInstanceOfSatisfying(
+                        Verdict.Invalid.class,
+                        invalid -> assertThat(invalid.why()).contains("is too old"));
     }
 
     @Test

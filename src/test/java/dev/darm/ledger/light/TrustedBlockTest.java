@@ -160,8 +160,9 @@ class TrustedBlockTest {
         comesBackToTheLiar();
 
         assertOnTrueChain();
-        assertThat(net.refused).filteredOn(bad -> bad.peer().equals(LIAR)).anyMatch(bad -> bad.why()
-                .contains(trustedHash(height)));
+        assertThat(net.refused)
+                .filteredOn(bad -> bad.peer().equals(LIAR))
+                .anyMatch(bad -> bad.why().contains(trustedHash(height)));
     }
 
     private String trustedHash(long height) {

@@ -36,8 +36,9 @@ final class WordSignatureTest {
 
     @Test
     void aWordHoldsWithTheSignatureOfItsAgentOnly() {
-        assertThat(ALICE).startsWith("alice.key-").satisfies(name -> assertThat(AgentSource.isName(name))
-                .isTrue());
+        assertThat(ALICE)
+                .startsWith("alice.key-")
+                .satisfies(name -> assertThat(AgentSource.isName(name)).isTrue());
         assertThat(WordSignature.holds(word(ALICE, "monday", signature(KEY), TEXT)))
                 .isTrue();
         assertThat(WordSignature.holds(word(ALICE, "monday", signature(key(2)), TEXT)))

@@ -200,7 +200,8 @@ final class StatisticsLearnerCoreTest {
 
         assertThat(fleet.heads).allMatch(head -> head.version() == 1);
         for (StatisticsLearnerFleet.Head head : fleet.heads)
-            head.said.values().forEach(ballots -> assertThat(new HashSet<>(ballots))
-                    .hasSizeLessThan(2));
+            head.said
+                    .values()
+                    .forEach(ballots -> assertThat(new HashSet<>(ballots)).hasSizeLessThan(2));
     }
 }

@@ -136,11 +136,13 @@ class DocumentReaderTest {
         for (int i = 3; i <= 1000; i++)
             table.append("| key ").append(i).append(" | a value of ").append(i).append(" |\n");
 
-        assertThat(passages("a.md", list.toString())).hasSize(100).allMatch(passage -> passage.text()
-                .contains("number " + passage.firstLine() + " "));
+        assertThat(passages("a.md", list.toString()))
+                .hasSize(100)
+                .allMatch(passage -> passage.text().contains("number " + passage.firstLine() + " "));
         List<Passage> rows = passages("a.md", table.toString());
-        assertThat(rows).hasSizeGreaterThan(1).allMatch(passage -> passage.text()
-                .startsWith("| key | use |\n|---|---|\n"));
+        assertThat(rows)
+                .hasSizeGreaterThan(1)
+                .allMatch(passage -> passage.text().startsWith("| key | use |\n|---|---|\n"));
         for (Passage part : rows)
             for (ExtractedClaim claim : ClaimExtractor.extract(part))
                 assertThat(claim.claim().text())
@@ -204,9 +206,11 @@ class DocumentReaderTest {
         List<ExtractedClaim> claims = passages.stream()
                 .flatMap(it -> ClaimExtractor.extract(it).stream())
                 .toList();
-        assertThat(claims).hasSize(1500).allMatch(claim -> claim.claim()
-                .text()
-                .equals("Line number " + claim.source().line() + " ends here."));
+        assertThat(claims)
+                .hasSize(1500)
+                .allMatch(claim -> claim.claim()
+                        .text()
+                        .equals("Line number " + claim.source().line() + " ends here."));
     }
 
     @Test

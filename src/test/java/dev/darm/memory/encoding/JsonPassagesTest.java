@@ -94,8 +94,9 @@ class JsonPassagesTest {
 
         assertThat(claims("facts.json", text))
                 .containsExactly("2 [] the weather mast has number WM-12", "7 [] The weather mast is painted red.");
-        assertThat(((Readable) read("facts.json", text)).leftOut()).hasValueSatisfying(said -> assertThat(said)
-                .startsWith("line 8 is left out: expected a text, or a subject"));
+        assertThat(((Readable) read("facts.json", text)).leftOut())
+                .hasValueSatisfying(
+                        said -> assertThat(said).startsWith("line 8 is left out: expected a text, or a subject"));
     }
 
     @ParameterizedTest
@@ -106,15 +107,19 @@ class JsonPassagesTest {
         cut.json     | [{"name": "kettle
         """)
     void jsonOfWhichNothingCanBeReadIsRefusedWithTheReason(String uri, String text) {
-        assertThat(read(uri, text)).isInstanceOfSatisfying(Unreadable.class, refused -> assertThat(refused.reason())
-                .startsWith("line 1 is left out: "));
+        assertThat(read(uri, text))
+                .isInstanceOfSatisfying(
+                        Unreadable.class,
+                        refused -> assertThat(refused.reason()).startsWith("line 1 is left out: "));
     }
 
     @Test
     void severalEntriesThatAreLeftOutAreCounted() {
         assertThat(read("facts.jsonl", "[1]\n{\n{}\n"))
-                .isInstanceOfSatisfying(Unreadable.class, refused -> assertThat(refused.reason())
-                        .isEqualTo("3 of 3 entries are left out, the first on line 1: expected a JSON object"));
+                .isInstanceOfSatisfying(
+                        Unreadable.class,
+                        refused -> assertThat(refused.reason())
+                                .isEqualTo("3 of 3 entries are left out, the first on line 1: expected a JSON object"));
     }
 
     @Test

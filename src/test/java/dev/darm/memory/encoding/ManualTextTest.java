@@ -50,8 +50,10 @@ class ManualTextTest {
                 """);
 
         assertThat(claims)
-                .extracting(one -> one.source().line(), ExtractedClaim::heading, one -> one.claim()
-                        .text())
+                .extracting(
+                        one -> one.source().line(),
+                        ExtractedClaim::heading,
+                        one -> one.claim().text())
                 .contains(
                         tuple(5, "OPTIONS \u203A --dim, -d", "The lamp burns at half its power."),
                         tuple(7, "OPTIONS \u203A --dim, -d", "The timer goes on counting."),

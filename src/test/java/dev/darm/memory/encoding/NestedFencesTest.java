@@ -64,9 +64,10 @@ class NestedFencesTest {
 
     @Provide
     Arbitrary<List<String>> code() {
-        return Arbitraries.of("```", "~~~", "````").flatMap(fence -> Arbitraries.of("", "sh", "ini")
-                .flatMap(language -> Arbitraries.of("lamp --off", "", "> lamp", "# dim it", "- wick")
-                        .map(line -> List.of(fence + language, "lamp --on", line, fence))));
+        return Arbitraries.of("```", "~~~", "````")
+                .flatMap(fence -> Arbitraries.of("", "sh", "ini")
+                        .flatMap(language -> Arbitraries.of("lamp --off", "", "> lamp", "# dim it", "- wick")
+                                .map(line -> List.of(fence + language, "lamp --on", line, fence))));
     }
 
     @Property(tries = 300)

@@ -55,8 +55,11 @@ class PlacedLinesTest {
     void aNoteThatIsWrittenOutAndFedAgainSaysTheSame() {
         String note = "# Kettle server\n\nAdmin Login: keeper\n\n" + SETTINGS;
         StringBuilder again = new StringBuilder("# Kettle server");
-        ReadClaims.reading("a.md", note).parts().getFirst().passages().forEach(passage -> again.append("\n\n")
-                .append(passage.text()));
+        ReadClaims.reading("a.md", note)
+                .parts()
+                .getFirst()
+                .passages()
+                .forEach(passage -> again.append("\n\n").append(passage.text()));
 
         assertThat(texts("a.md", again.toString())).isEqualTo(texts("a.md", note));
     }

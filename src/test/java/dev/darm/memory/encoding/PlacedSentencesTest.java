@@ -41,10 +41,12 @@ class PlacedSentencesTest {
                 "Name | Restart\n---|---\nweb | Ask Ida. Never at night"
             })
     void aHeadingPartsNothingThatBelongsTogether(String text) {
-        assertThat(texts(told("# Ops\n\n" + text))).isNotEmpty().allSatisfy(claim -> assertThat(claim)
-                .startsWith("Ops")
-                .containsOnlyOnce("Ops")
-                .containsIgnoringCase("never"));
+        assertThat(texts(told("# Ops\n\n" + text)))
+                .isNotEmpty()
+                .allSatisfy(claim -> assertThat(claim)
+                        .startsWith("Ops")
+                        .containsOnlyOnce("Ops")
+                        .containsIgnoringCase("never"));
     }
 
     @Test

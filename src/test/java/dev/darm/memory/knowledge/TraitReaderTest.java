@@ -55,10 +55,12 @@ final class TraitReaderTest {
         assertThat(contradictions)
                 .filteredOn(Pair::isFound)
                 .hasSizeGreaterThanOrEqualTo(contradictions.size() * 9 / 10);
-        contradictions.stream().collect(Collectors.groupingBy(Pair::kind)).forEach((kind, some) -> assertThat(some)
-                .as(kind)
-                .filteredOn(Pair::isFound)
-                .hasSizeGreaterThanOrEqualTo(some.size() * 8 / 10));
+        contradictions.stream()
+                .collect(Collectors.groupingBy(Pair::kind))
+                .forEach((kind, some) -> assertThat(some)
+                        .as(kind)
+                        .filteredOn(Pair::isFound)
+                        .hasSizeGreaterThanOrEqualTo(some.size() * 8 / 10));
     }
 
     /** Chains have enrolled it: what it does not see takes a fifth version. */

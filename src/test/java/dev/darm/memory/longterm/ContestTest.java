@@ -393,9 +393,11 @@ final class ContestTest {
                         List.of(old.commitment(), fresh.commitment()),
                         9900));
 
-        assertThat(core.openContests()).singleElement().satisfies(contest -> assertThat(
-                        contest.old().votes() + contest.fresh().votes())
-                .isZero());
+        assertThat(core.openContests())
+                .singleElement()
+                .satisfies(contest -> assertThat(
+                                contest.old().votes() + contest.fresh().votes())
+                        .isZero());
     }
 
     @Test
@@ -651,12 +653,11 @@ final class ContestTest {
             Disclosure body = says(port(random.nextInt(3)), source.formatted(random.nextInt(6)));
             int[] scores = random.ints(1 + random.nextInt(3), 5_900, 10_001).toArray();
             time = time.plusSeconds(random.nextInt(4) * 86_400L);
-            List<Hash> targets =
-                    switch (kind) {
-                        case 0 -> List.of();
-                        case 3 -> List.of(other.commitment(), third.commitment());
-                        default -> List.of(other.commitment());
-                    };
+            List<Hash> targets = switch (kind) {
+                case 0 -> List.of();
+                case 3 -> List.of(other.commitment(), third.commitment());
+                default -> List.of(other.commitment());
+            };
             NominationItem.Kind[] kinds = {
                 NominationItem.Kind.PROMOTE,
                 NominationItem.Kind.WITHDRAW,
@@ -687,8 +688,9 @@ final class ContestTest {
             assertThat(late.contest(body.commitment())).isEqualTo(core.contest(body.commitment()));
             assertThat(late.find(body.commitment())).isEqualTo(core.find(body.commitment()));
         }
-        assertThat(core.list(Long.MAX_VALUE, 100).values()).noneMatch(entry -> forgotten.stream()
-                .anyMatch(body -> body.commitment().equals(entry.commitment())));
+        assertThat(core.list(Long.MAX_VALUE, 100).values())
+                .noneMatch(entry ->
+                        forgotten.stream().anyMatch(body -> body.commitment().equals(entry.commitment())));
     }
 
     private void deliver(LongTermMemoryCore late, List<Disclosure> bodies, Random random) {

@@ -94,8 +94,9 @@ class SharedMeaningsTest {
         start("a1", "a2");
         learn();
 
-        assertThat(nodes.values()).allMatch(node -> node.sent().stream()
-                .noneMatch(sent -> sent.message() instanceof RecallMessage.WantMeanings));
+        assertThat(nodes.values())
+                .allMatch(node ->
+                        node.sent().stream().noneMatch(sent -> sent.message() instanceof RecallMessage.WantMeanings));
         assertThat(known("a1")).isEqualTo(CLAIMS);
     }
 

@@ -355,10 +355,11 @@ class TeamDoorTest {
             erase(known.claim().id());
         }
 
-        Awaitility.await().untilAsserted(() -> assertThat(
-                        done(door.job(job, 0, JobView.LONGEST_WAIT)).toString())
-                .doesNotContain("25520.")
-                .contains("forgotten"));
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(
+                                done(door.job(job, 0, JobView.LONGEST_WAIT)).toString())
+                        .doesNotContain("25520.")
+                        .contains("forgotten"));
     }
 
     private static void erase(Hash claim) {

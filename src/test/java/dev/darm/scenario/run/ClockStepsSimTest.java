@@ -42,10 +42,13 @@ class ClockStepsSimTest {
         public Optional<String> atEnd(Fleet fleet) {
             for (SimulatedNode node : fleet.nodes()) {
                 List<BranchView> seen = new ArrayList<>();
-                node.machine().submit(node.machine().incarnation(), () -> Objects.requireNonNull(node.port())
-                        .branches()
-                        .all()
-                        .thenAccept(all -> all.branches().forEach(seen::add)));
+                node.machine()
+                        .submit(
+                                node.machine().incarnation(),
+                                () -> Objects.requireNonNull(node.port())
+                                        .branches()
+                                        .all()
+                                        .thenAccept(all -> all.branches().forEach(seen::add)));
                 fleet.engine().runUntil(() -> !seen.isEmpty(), fleet.engine().now() + MINUTE);
                 for (BranchView branch : seen) if (branch.name().equals("log")) byNode.put(node.name(), branch);
             }

@@ -100,9 +100,12 @@ class ComingBackSimTest {
     @Test
     void anAppendThatANodeCannotWriteInTimeAfterItsStartIsRefusedAndNotWrittenLater() {
         FourNodes.run(fleet -> {
-            Supplier<Boolean> append = () -> PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
-                    .append("diary", "text", List.of("paid"))
-                    .handle((view, failure) -> view != null));
+            Supplier<Boolean> append = () -> PortCalls.of(
+                    fleet,
+                    fleet.node("n1"),
+                    port -> port.branches()
+                            .append("diary", "text", List.of("paid"))
+                            .handle((view, failure) -> view != null));
             assertThat(append.get()).isTrue();
             fleet.nodes().forEach(SimulatedNode::crash);
             start(fleet, "n1");
@@ -111,8 +114,10 @@ class ComingBackSimTest {
             pass(fleet, 20);
             assertThat(append.get()).isTrue();
 
-            assertThat(PortCalls.of(fleet, fleet.node("n1"), port -> port.branches()
-                                    .records("diary", 0, 9))
+            assertThat(PortCalls.of(
+                                    fleet,
+                                    fleet.node("n1"),
+                                    port -> port.branches().records("diary", 0, 9))
                             .orElseThrow())
                     .hasSize(2);
             List.of("n2", "n3", "n4").forEach(name -> start(fleet, name));
@@ -232,10 +237,14 @@ class ComingBackSimTest {
             List<String> refused = new ArrayList<>();
             for (int i = 0; i < told.size(); i++) {
                 RememberedView one = told.get(i);
-                if (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
-                        .retract(
-                                one.source(), Hash.ofHex(one.claims().getFirst().id()))
-                        .handle((reply, failure) -> failure != null)))
+                if (PortCalls.of(
+                        fleet,
+                        fleet.node("n4"),
+                        port -> port.provenance()
+                                .retract(
+                                        one.source(),
+                                        Hash.ofHex(one.claims().getFirst().id()))
+                                .handle((reply, failure) -> failure != null)))
                     refused.add(one.claims().getFirst().text());
                 pass(fleet, 1 << i);
             }
@@ -255,9 +264,12 @@ class ComingBackSimTest {
 
             start(fleet, "n4");
             for (String name : NAMES)
-                while (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
-                        .remember(word(name + " listens on port 2222."))
-                        .handle((reply, failure) -> failure != null))) pass(fleet, 1);
+                while (PortCalls.of(
+                        fleet,
+                        fleet.node("n4"),
+                        port -> port.provenance()
+                                .remember(word(name + " listens on port 2222."))
+                                .handle((reply, failure) -> failure != null))) pass(fleet, 1);
             pass(fleet, 30);
 
             assertThat(recall(fleet, "n3", "listens"))
@@ -397,9 +409,10 @@ class ComingBackSimTest {
             }
 
             start(fleet, "n4");
-            while (PortCalls.of(fleet, fleet.node("n4"), port -> port.provenance()
-                    .withdraw("agent:ada")
-                    .handle((reply, failure) -> failure != null)))
+            while (PortCalls.of(
+                    fleet,
+                    fleet.node("n4"),
+                    port -> port.provenance().withdraw("agent:ada").handle((reply, failure) -> failure != null)))
                 fleet.engine()
                         .runUntil(
                                 () -> false,
@@ -430,10 +443,15 @@ class ComingBackSimTest {
             start(fleet, "n4");
             List<List<String>> replies = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
-                replies.add(PortCalls.begin(fleet.node("n4"), port -> port.recall("oboe", 10, true, MemoryFilter.NONE)
-                        .handle((found, refusal) -> found == null ? "refused" : found.toString())));
-                replies.add(PortCalls.begin(fleet.node("n4"), port -> port.memoryEntry(holds)
-                        .handle((found, refusal) -> found == null ? "refused" : found.isEmpty() ? "denied" : "held")));
+                replies.add(PortCalls.begin(
+                        fleet.node("n4"),
+                        port -> port.recall("oboe", 10, true, MemoryFilter.NONE)
+                                .handle((found, refusal) -> found == null ? "refused" : found.toString())));
+                replies.add(PortCalls.begin(
+                        fleet.node("n4"),
+                        port -> port.memoryEntry(holds)
+                                .handle((found, refusal) ->
+                                        found == null ? "refused" : found.isEmpty() ? "denied" : "held")));
                 fleet.engine()
                         .runUntil(
                                 () -> false,

@@ -47,20 +47,27 @@ class CorrectionsSimTest {
     @Test
     void callsOfOneAgentAtTheSameMomentDoNotUndoEachOther() {
         FourNodes.run(fleet -> {
-            RememberedView told = PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance()
-                    .remember(word("Corvin plays the oboe. Corvin speaks Finnish. Corvin listens on port 5000.")));
+            RememberedView told = PortCalls.of(
+                    fleet,
+                    fleet.node("n1"),
+                    port -> port.provenance()
+                            .remember(word(
+                                    "Corvin plays the oboe. Corvin speaks Finnish. Corvin listens on port 5000.")));
             pass(fleet, 8);
 
-            PortCalls.of(fleet, fleet.node("n1"), port -> Stages.all(told.claims().stream()
-                            .limit(2)
-                            .map(one -> port.provenance().retract(told.source(), Hash.ofHex(one.id())))
-                            .toList())
-                    .thenCombine(
-                            Stages.all(Stream.of(5001, 5002)
-                                    .map(number ->
-                                            port.provenance().remember(word("Corvin listens on port " + number + ".")))
-                                    .toList()),
-                            (one, other) -> true));
+            PortCalls.of(
+                    fleet,
+                    fleet.node("n1"),
+                    port -> Stages.all(told.claims().stream()
+                                    .limit(2)
+                                    .map(one -> port.provenance().retract(told.source(), Hash.ofHex(one.id())))
+                                    .toList())
+                            .thenCombine(
+                                    Stages.all(Stream.of(5001, 5002)
+                                            .map(number -> port.provenance()
+                                                    .remember(word("Corvin listens on port " + number + ".")))
+                                            .toList()),
+                                    (one, other) -> true));
             pass(fleet, 15);
 
             assertThat(recall(fleet, "Corvin")).map(FindView::text).containsExactly("Corvin listens on port 5002.");
@@ -105,9 +112,13 @@ class CorrectionsSimTest {
             List<Integer> millisApart = List.of(0, 1, 3, 10, 30, 100, 1_000);
             for (int apart : millisApart) {
                 String name = "Corvin" + apart;
-                RememberedView told = PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance()
-                        .remember(word("# plays the oboe. # speaks Finnish. # listens on port 5000. # owns a canoe."
-                                .replace("#", name))));
+                RememberedView told = PortCalls.of(
+                        fleet,
+                        fleet.node("n1"),
+                        port -> port.provenance()
+                                .remember(word(
+                                        "# plays the oboe. # speaks Finnish. # listens on port 5000. # owns a canoe."
+                                                .replace("#", name))));
                 pass(fleet, 8);
 
                 List<List<?>> replies = new ArrayList<>();

@@ -38,10 +38,13 @@ class DrainSimTest {
             if (away.machine().alive()) lastAlive = end;
             DarmNode running = away.node();
             if (end >= 120 && end % 2 == 0 && running != null)
-                away.machine().submit(away.machine().incarnation(), () -> GatewayDoor.of(running.system())
-                        .leave()
-                        .leave(Optional.empty())
-                        .thenAccept(views::add));
+                away.machine()
+                        .submit(
+                                away.machine().incarnation(),
+                                () -> GatewayDoor.of(running.system())
+                                        .leave()
+                                        .leave(Optional.empty())
+                                        .thenAccept(views::add));
             return Optional.empty();
         }
 

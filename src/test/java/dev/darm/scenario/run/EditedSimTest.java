@@ -54,14 +54,20 @@ class EditedSimTest {
                     Optional.empty());
             for (SimulatedNode node : fleet.nodes()) {
                 List<String> seen = new ArrayList<>();
-                node.machine().submit(node.machine().incarnation(), () -> Objects.requireNonNull(node.port())
-                        .memory("", 100, MemoryFilter.NONE)
-                        .thenAccept(all -> all.stream()
-                                .filter(one -> one.tier() == GatewayPort.Tier.STM)
-                                .map(MemoryView::text)
-                                .forEach(waiting::add))
-                        .thenCompose(done -> Objects.requireNonNull(node.port()).memory("", 100, held))
-                        .thenAccept(all -> all.stream().map(MemoryView::text).forEach(seen::add)));
+                node.machine()
+                        .submit(
+                                node.machine().incarnation(),
+                                () -> Objects.requireNonNull(node.port())
+                                        .memory("", 100, MemoryFilter.NONE)
+                                        .thenAccept(all -> all.stream()
+                                                .filter(one -> one.tier() == GatewayPort.Tier.STM)
+                                                .map(MemoryView::text)
+                                                .forEach(waiting::add))
+                                        .thenCompose(done -> Objects.requireNonNull(node.port())
+                                                .memory("", 100, held))
+                                        .thenAccept(all -> all.stream()
+                                                .map(MemoryView::text)
+                                                .forEach(seen::add)));
                 fleet.engine().runUntil(() -> !seen.isEmpty(), fleet.engine().now() + MINUTE);
                 byNode.put(node.name(), seen);
             }

@@ -42,9 +42,12 @@ class GroupsSimTest {
             for (SimulatedNode node : fleet.nodes()) {
                 TreeSet<String> others = new TreeSet<>();
                 heardOf.put(node.name(), others);
-                node.machine().submit(node.machine().incarnation(), () -> Objects.requireNonNull(node.port())
-                        .fleet(Integer.MAX_VALUE)
-                        .thenAccept(view -> recent(view, others)));
+                node.machine()
+                        .submit(
+                                node.machine().incarnation(),
+                                () -> Objects.requireNonNull(node.port())
+                                        .fleet(Integer.MAX_VALUE)
+                                        .thenAccept(view -> recent(view, others)));
             }
             return Optional.empty();
         }

@@ -49,17 +49,23 @@ class IdleSimTest {
                 SimulatedNode head = fleet.node("home-1");
                 DarmNode running = head.node();
                 if (running != null) {
-                    head.machine().submit(head.machine().incarnation(), () -> GatewayDoor.of(running.system())
-                            .port()
-                            .status()
-                            .thenAccept(status -> asleep.putAll(status.asleep())));
-                    head.machine().submit(head.machine().incarnation(), () -> GatewayDoor.of(running.system())
-                            .leave()
-                            .leave(Optional.of(Duration.ofMinutes(10)))
-                            .whenComplete((view, failure) -> {
-                                if (view != null) granted.add(view);
-                                if (failure != null) refused.add(String.valueOf(failure.getMessage()));
-                            }));
+                    head.machine()
+                            .submit(
+                                    head.machine().incarnation(),
+                                    () -> GatewayDoor.of(running.system())
+                                            .port()
+                                            .status()
+                                            .thenAccept(status -> asleep.putAll(status.asleep())));
+                    head.machine()
+                            .submit(
+                                    head.machine().incarnation(),
+                                    () -> GatewayDoor.of(running.system())
+                                            .leave()
+                                            .leave(Optional.of(Duration.ofMinutes(10)))
+                                            .whenComplete((view, failure) -> {
+                                                if (view != null) granted.add(view);
+                                                if (failure != null) refused.add(String.valueOf(failure.getMessage()));
+                                            }));
                 }
             }
             return Optional.empty();

@@ -42,8 +42,10 @@ class LateHeartbeatsSimTest {
                 if (member.status().equals(MemberStatus.up())) up++;
             if (up < 4) incomplete.add(second);
             if (!downed)
-                n1.machine().submit(n1.machine().incarnation(), () -> cluster(n1)
-                        .down(cluster(fleet.node("n3")).selfAddress()));
+                n1.machine()
+                        .submit(
+                                n1.machine().incarnation(),
+                                () -> cluster(n1).down(cluster(fleet.node("n3")).selfAddress()));
             downed = true;
             return Optional.empty();
         }

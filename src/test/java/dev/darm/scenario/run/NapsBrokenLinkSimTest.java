@@ -41,9 +41,10 @@ class NapsBrokenLinkSimTest {
         private void send(SimulatedNode head) {
             if (!asked.add(head.name())) return;
             DarmNode node = Objects.requireNonNull(head.node());
-            head.machine().submit(head.machine().incarnation(), () -> GatewayDoor.of(node.system())
-                    .leave()
-                    .leave(Optional.of(Duration.ofMinutes(10))));
+            head.machine()
+                    .submit(
+                            head.machine().incarnation(),
+                            () -> GatewayDoor.of(node.system()).leave().leave(Optional.of(Duration.ofMinutes(10))));
         }
 
         @Override

@@ -25,8 +25,10 @@ public final class PortCalls {
     /** Makes the request when the run goes on; the list then gets its reply. */
     public static <T> List<T> begin(SimulatedNode node, Function<GatewayPort, CompletionStage<T>> request) {
         List<T> reply = new ArrayList<>();
-        node.machine().submit(node.machine().incarnation(), () -> request.apply(Objects.requireNonNull(node.port()))
-                .thenAccept(reply::add));
+        node.machine()
+                .submit(
+                        node.machine().incarnation(),
+                        () -> request.apply(Objects.requireNonNull(node.port())).thenAccept(reply::add));
         return reply;
     }
 }

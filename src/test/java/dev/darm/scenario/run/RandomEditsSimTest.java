@@ -44,12 +44,11 @@ class RandomEditsSimTest {
                 text.append("# ").append(HEADINGS.get(place)).append("\n\n");
                 for (int thing = 0; thing < places.length; thing++) {
                     if (places[thing] != place) continue;
-                    String sentence =
-                            switch (thing) {
-                                case 0 -> "Depot D%d stores ladders.".formatted(number);
-                                case 1 -> "Depots D%d and D%d store kayaks.".formatted(number & ~1, number | 1);
-                                default -> "D%d listens on port %d.".formatted(number, 8001 + random.nextInt(3));
-                            };
+                    String sentence = switch (thing) {
+                        case 0 -> "Depot D%d stores ladders.".formatted(number);
+                        case 1 -> "Depots D%d and D%d store kayaks.".formatted(number & ~1, number | 1);
+                        default -> "D%d listens on port %d.".formatted(number, 8001 + random.nextInt(3));
+                    };
                     text.append(sentence).append("\n\n");
                     says.add(HEADINGS.get(place) + ": " + sentence);
                 }

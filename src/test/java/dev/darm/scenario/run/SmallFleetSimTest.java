@@ -168,8 +168,9 @@ class SmallFleetSimTest {
             assertThat(record.author()).matches("n[1-4]");
             assertThat(record.kind()).isEqualTo("set");
         });
-        assertThat(asked.proofs).singleElement().satisfies(proof -> assertThat(proof.height())
-                .isPositive());
+        assertThat(asked.proofs)
+                .singleElement()
+                .satisfies(proof -> assertThat(proof.height()).isPositive());
     }
 
     @Test

@@ -71,12 +71,15 @@ class ThawSimTest {
     private static void deafToQuarantine(Fleet fleet, SimulatedNode node) {
         ExtendedActorSystem system = (ExtendedActorSystem)
                 Objects.requireNonNull(node.node()).system().classicSystem();
-        boolean listened = fleet.engine().on(node.machine(), () -> system.eventStream()
-                .unsubscribe(
-                        system.provider()
-                                .resolveActorRef(
-                                        system.systemGuardian().path() + "/cluster/core/daemon/downingProvider"),
-                        ThisActorSystemQuarantinedEvent.class));
+        boolean listened = fleet.engine()
+                .on(
+                        node.machine(),
+                        () -> system.eventStream()
+                                .unsubscribe(
+                                        system.provider()
+                                                .resolveActorRef(system.systemGuardian()
+                                                                .path() + "/cluster/core/daemon/downingProvider"),
+                                        ThisActorSystemQuarantinedEvent.class));
         assertThat(listened).isTrue();
     }
 }

@@ -108,9 +108,14 @@ class WithdrawnSimTest {
         pass(fleet, 10);
         assertThat(at(fleet, 0, WithdrawnSimTest::recall)).hasSize(2);
 
-        List<String> after = at(fleet, 0, port -> port.provenance()
-                .retract(told.source(), Hash.ofHex(told.claims().getFirst().id()))
-                .thenCompose(any -> recall(port)));
+        List<String> after = at(
+                fleet,
+                0,
+                port -> port.provenance()
+                        .retract(
+                                told.source(),
+                                Hash.ofHex(told.claims().getFirst().id()))
+                        .thenCompose(any -> recall(port)));
 
         assertThat(after).containsExactly("The ladder hangs in the shed.");
 
@@ -125,17 +130,20 @@ class WithdrawnSimTest {
     }
 
     private static CompletionStage<List<String>> recall(GatewayPort port) {
-        return port.recall("boiler ladder", 5, true, MemoryFilter.NONE).thenApply(all -> all.found().stream()
-                .map(FindView::text)
-                .filter(text -> !text.contains("code"))
-                .toList());
+        return port.recall("boiler ladder", 5, true, MemoryFilter.NONE)
+                .thenApply(all -> all.found().stream()
+                        .map(FindView::text)
+                        .filter(text -> !text.contains("code"))
+                        .toList());
     }
 
     private static <T> T at(Fleet fleet, int place, Function<GatewayPort, CompletionStage<T>> call) {
         SimulatedNode node = List.copyOf(fleet.nodes()).get(place);
         CompletableFuture<T> reply = new CompletableFuture<>();
-        node.machine().submit(node.machine().incarnation(), () -> call.apply(Objects.requireNonNull(node.port()))
-                .thenAccept(reply::complete));
+        node.machine()
+                .submit(
+                        node.machine().incarnation(),
+                        () -> call.apply(Objects.requireNonNull(node.port())).thenAccept(reply::complete));
         fleet.engine().runUntil(reply::isDone, fleet.engine().now() + 60 * SECOND);
         return reply.resultNow();
     }

@@ -92,8 +92,10 @@ class SegmentLogOnModelledDiskTest {
             assertThat(log.next()).as("promised records").isBetween(promised, (long) written.size());
             assertThat(log.first()).isLessThanOrEqualTo(dropped);
             while (written.size() > log.next()) written.removeLast();
-            log.forEach(0, (number, record) -> assertThat(Arrays.equals(record, written.get((int) number)))
-                    .isTrue());
+            log.forEach(
+                    0,
+                    (number, record) -> assertThat(Arrays.equals(record, written.get((int) number)))
+                            .isTrue());
             promises.clear();
             promised = log.next();
             dropped = log.first();
@@ -126,8 +128,10 @@ class SegmentLogOnModelledDiskTest {
         SegmentLog log = opened(machine);
         if (log == null) return;
         assertThat(log.next()).isGreaterThanOrEqualTo(promised);
-        log.forEach(0, (number, record) -> assertThat(Arrays.equals(record, machine.written.get((int) number)))
-                .isTrue());
+        log.forEach(
+                0,
+                (number, record) -> assertThat(Arrays.equals(record, machine.written.get((int) number)))
+                        .isTrue());
     }
 
     private static @Nullable SegmentLog opened(Machine machine) throws IOException {

@@ -108,23 +108,22 @@ final class HttpPrograms {
         CompletableFuture<String> taken = new CompletableFuture<>();
         CompletableFuture<HttpResponse> held = new CompletableFuture<>();
         return (context, command) -> {
-            CompletionStage<?> done =
-                    switch ((String) command) {
-                        case "bind" ->
-                            Http.get(node.system())
-                                    .newServerAt(node.farHost(), 0)
-                                    .bind((HttpRequest request) -> answer(request, taken, held))
-                                    .thenApply(bound -> {
-                                        binding.complete(bound);
-                                        return bound.localAddress().getPort();
-                                    });
-                        case "await the request" -> taken;
-                        case "answer" -> CompletableFuture.completedFuture(held.complete(text("late")));
-                        case "unbind" -> binding.thenCompose(ServerBinding::unbind);
-                        default ->
-                            binding.thenCompose(bound -> bound.terminate(Duration.ofMillis(100)))
-                                    .thenApply(terminated -> "terminated");
-                    };
+            CompletionStage<?> done = switch ((String) command) {
+                case "bind" ->
+                    Http.get(node.system())
+                            .newServerAt(node.farHost(), 0)
+                            .bind((HttpRequest request) -> answer(request, taken, held))
+                            .thenApply(bound -> {
+                                binding.complete(bound);
+                                return bound.localAddress().getPort();
+                            });
+                case "await the request" -> taken;
+                case "answer" -> CompletableFuture.completedFuture(held.complete(text("late")));
+                case "unbind" -> binding.thenCompose(ServerBinding::unbind);
+                default ->
+                    binding.thenCompose(bound -> bound.terminate(Duration.ofMillis(100)))
+                            .thenApply(terminated -> "terminated");
+            };
             Patterns.pipe(done, context.dispatcher()).to(context.sender());
         };
     }

@@ -67,9 +67,11 @@ class ConnectionsTest {
     }
 
     private CompletableFuture<?> connection(String host) {
-        return on("n2", system -> Source.<ByteString>maybe()
-                .via(Tcp.get(system).outgoingConnection(host, 7))
-                .runWith(Sink.ignore(), system));
+        return on(
+                "n2",
+                system -> Source.<ByteString>maybe()
+                        .via(Tcp.get(system).outgoingConnection(host, 7))
+                        .runWith(Sink.ignore(), system));
     }
 
     @Test
@@ -121,16 +123,18 @@ class ConnectionsTest {
         if (listens) on("n1", ConnectionsTest::echo);
         cluster.isolate("n1");
 
-        var opening = on("n2", system -> Source.<ByteString>maybe()
-                .via(Tcp.get(system)
-                        .outgoingConnection(
-                                InetSocketAddress.createUnresolved("n1", 7),
-                                Optional.empty(),
-                                List.of(),
-                                true,
-                                Optional.of(SECOND.multipliedBy(3)),
-                                Optional.empty()))
-                .runWith(Sink.ignore(), system));
+        var opening = on(
+                "n2",
+                system -> Source.<ByteString>maybe()
+                        .via(Tcp.get(system)
+                                .outgoingConnection(
+                                        InetSocketAddress.createUnresolved("n1", 7),
+                                        Optional.empty(),
+                                        List.of(),
+                                        true,
+                                        Optional.of(SECOND.multipliedBy(3)),
+                                        Optional.empty()))
+                        .runWith(Sink.ignore(), system));
         assertThat(opening).isNotDone();
         cluster.run(SECOND.multipliedBy(3));
 
@@ -141,9 +145,11 @@ class ConnectionsTest {
     @ValueSource(booleans = {true, false})
     void whoWritesToACrashedMachineGivesUpAfterAQuarterOfAnHourOrWhenItIsBack(boolean back) {
         on("n1", ConnectionsTest::echo);
-        var writing = on("n2", system -> Source.tick(SECOND, SECOND, ByteString.fromString("tick"))
-                .via(Tcp.get(system).outgoingConnection("n1", 7))
-                .runWith(Sink.ignore(), system));
+        var writing = on(
+                "n2",
+                system -> Source.tick(SECOND, SECOND, ByteString.fromString("tick"))
+                        .via(Tcp.get(system).outgoingConnection("n1", 7))
+                        .runWith(Sink.ignore(), system));
 
         cluster.crash("n1");
         cluster.run(Duration.ofMinutes(back ? 1 : 15));
@@ -164,9 +170,11 @@ class ConnectionsTest {
                                 .withFallback(first.settings().config())));
         on("n1", first -> echo(checking));
 
-        var back = on("n1", first -> Source.single(ByteString.fromString("hi"))
-                .via(Tcp.get(checking).outgoingConnection("n1", 7))
-                .runWith(Sink.head(), checking));
+        var back = on(
+                "n1",
+                first -> Source.single(ByteString.fromString("hi"))
+                        .via(Tcp.get(checking).outgoingConnection("n1", 7))
+                        .runWith(Sink.head(), checking));
 
         assertThat(back).isCompletedWithValue(ByteString.fromString("hi"));
     }
@@ -178,9 +186,11 @@ class ConnectionsTest {
                 .mapToObj(at -> ByteString.fromString(at + " "))
                 .toList();
 
-        var back = on("n2", system -> Source.from(sent)
-                .via(Tcp.get(system).outgoingConnection("n1", 7))
-                .runFold(ByteString.emptyByteString(), ByteString::concat, system));
+        var back = on(
+                "n2",
+                system -> Source.from(sent)
+                        .via(Tcp.get(system).outgoingConnection("n1", 7))
+                        .runFold(ByteString.emptyByteString(), ByteString::concat, system));
 
         assertThat(back)
                 .isCompletedWithValue(sent.stream().reduce(ByteString::concat).orElseThrow());

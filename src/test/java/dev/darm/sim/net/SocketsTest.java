@@ -46,8 +46,10 @@ class SocketsTest {
         @Override
         public Receive createReceive() {
             return receiveBuilder()
-                    .match(Udp.Received.class, received -> getSender()
-                            .tell(UdpMessage.send(received.data(), received.sender()), getSelf()))
+                    .match(
+                            Udp.Received.class,
+                            received ->
+                                    getSender().tell(UdpMessage.send(received.data(), received.sender()), getSelf()))
                     .build();
         }
     }
@@ -131,16 +133,22 @@ class SocketsTest {
     void streamsOverTcpGoBetweenMachines() {
         List<Long> hashes = new ArrayList<>();
         for (int again = 0; again < 2; again++) {
-            ClusterPlan plan = two().classic("n1", system -> Tcp.get(system)
-                            .bind("0.0.0.0", PORT)
-                            .runForeach(connection -> connection.handleWith(Flow.of(ByteString.class), system), system))
+            ClusterPlan plan = two().classic(
+                            "n1",
+                            system -> Tcp.get(system)
+                                    .bind("0.0.0.0", PORT)
+                                    .runForeach(
+                                            connection -> connection.handleWith(Flow.of(ByteString.class), system),
+                                            system))
                     .classic("n2", system -> {});
             try (SimulatedCluster cluster = plan.start()) {
                 cluster.run(Duration.ofSeconds(1));
-                CompletionStage<String> answer = cluster.onNode("n2", system -> Source.range(1, 2_000)
-                        .map(number -> ByteString.fromString(number + " "))
-                        .via(Tcp.get(system).outgoingConnection("n1", PORT))
-                        .runFold("", (text, bytes) -> text + bytes.utf8String(), system));
+                CompletionStage<String> answer = cluster.onNode(
+                        "n2",
+                        system -> Source.range(1, 2_000)
+                                .map(number -> ByteString.fromString(number + " "))
+                                .via(Tcp.get(system).outgoingConnection("n1", PORT))
+                                .runFold("", (text, bytes) -> text + bytes.utf8String(), system));
                 assertThat(cluster.await(answer, Duration.ofMinutes(1)))
                         .startsWith("1 2 3 ")
                         .endsWith(" 1999 2000 ");

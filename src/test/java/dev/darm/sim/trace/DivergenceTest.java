@@ -79,8 +79,9 @@ class DivergenceTest {
 
         if (stray > EVENTS / 2) {
             assertThat(comparison)
-                    .isInstanceOfSatisfying(Comparison.Found.class, found -> assertThat(number(found.divergence()))
-                            .isEqualTo(stray));
+                    .isInstanceOfSatisfying(
+                            Comparison.Found.class,
+                            found -> assertThat(number(found.divergence())).isEqualTo(stray));
         } else {
             assertThat(comparison).isInstanceOf(Comparison.Within.class);
         }
@@ -115,8 +116,9 @@ class DivergenceTest {
         Verdict verdict = DivergenceFinder.find(recorder -> Runs.play(5, EVENTS, strays[runs[0]++], recorder));
 
         assertThat(verdict)
-                .isInstanceOfSatisfying(Verdict.Differs.class, differs -> assertThat(number(differs.divergence()))
-                        .isEqualTo(3_000));
+                .isInstanceOfSatisfying(
+                        Verdict.Differs.class,
+                        differs -> assertThat(number(differs.divergence())).isEqualTo(3_000));
     }
 
     @Test
@@ -133,8 +135,9 @@ class DivergenceTest {
     void theFinderSaysWhenRunsAreTheSame() {
         Verdict verdict = DivergenceFinder.find(recorder -> Runs.play(5, 3_000, recorder));
 
-        assertThat(verdict).isInstanceOfSatisfying(Verdict.Same.class, same -> assertThat(same.events())
-                .isEqualTo(3_000));
+        assertThat(verdict)
+                .isInstanceOfSatisfying(
+                        Verdict.Same.class, same -> assertThat(same.events()).isEqualTo(3_000));
     }
 
     @Test

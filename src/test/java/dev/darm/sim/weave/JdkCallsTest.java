@@ -28,7 +28,8 @@ class JdkCallsTest {
         byte[] changed = new JdkCalls().transform(null, name, null, null, bytes);
 
         assertThat(ClassFile.of().verify(Objects.requireNonNull(changed))).isEmpty();
-        assertThat(JdkCalls.CHANGES.get(name)).allMatch(change -> ClassFile.of().parse(bytes).methods().stream()
-                .anyMatch(change::concerns));
+        assertThat(JdkCalls.CHANGES.get(name))
+                .allMatch(
+                        change -> ClassFile.of().parse(bytes).methods().stream().anyMatch(change::concerns));
     }
 }

@@ -29,16 +29,19 @@ class WeaverTest {
 
     /** {@code static int last; static synchronized int next() { return last = 7; }} */
     private static byte[] numbered(int version) {
-        return ClassFile.of().build(NAME, type -> type.withVersion(version, 0)
-                .withField("last", ConstantDescs.CD_int, ClassFile.ACC_STATIC)
-                .withMethodBody(
-                        "next",
-                        NEXT,
-                        ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNCHRONIZED,
-                        code -> code.bipush(7)
-                                .dup()
-                                .putstatic(NAME, "last", ConstantDescs.CD_int)
-                                .ireturn()));
+        return ClassFile.of()
+                .build(
+                        NAME,
+                        type -> type.withVersion(version, 0)
+                                .withField("last", ConstantDescs.CD_int, ClassFile.ACC_STATIC)
+                                .withMethodBody(
+                                        "next",
+                                        NEXT,
+                                        ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNCHRONIZED,
+                                        code -> code.bipush(7)
+                                                .dup()
+                                                .putstatic(NAME, "last", ConstantDescs.CD_int)
+                                                .ireturn()));
     }
 
     /** Before Java 5, version 49, a class could not name itself by a constant. */
@@ -55,20 +58,25 @@ class WeaverTest {
 
     /** {@code static int next() { last = 7; switch (value) { case MAX - 1: return 1; case MAX: return 2; default: return 0; } }}, as compilers write it: by a table. */
     private static byte[] switching(int value) {
-        return ClassFile.of().build(NAME, type -> type.withField("last", ConstantDescs.CD_int, ClassFile.ACC_STATIC)
-                .withMethodBody("next", NEXT, ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC, code -> {
-                    List<Label> cases = List.of(code.newLabel(), code.newLabel(), code.newLabel());
-                    code.bipush(7)
-                            .putstatic(NAME, "last", ConstantDescs.CD_int)
-                            .loadConstant(value)
-                            .tableswitch(
-                                    cases.get(0),
-                                    List.of(
-                                            SwitchCase.of(Integer.MAX_VALUE - 1, cases.get(1)),
-                                            SwitchCase.of(Integer.MAX_VALUE, cases.get(2))));
-                    for (int i = 0; i < cases.size(); i++)
-                        code.labelBinding(cases.get(i)).loadConstant(i).ireturn();
-                }));
+        return ClassFile.of()
+                .build(
+                        NAME,
+                        type -> type.withField("last", ConstantDescs.CD_int, ClassFile.ACC_STATIC)
+                                .withMethodBody("next", NEXT, ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC, code -> {
+                                    List<Label> cases = List.of(code.newLabel(), code.newLabel(), code.newLabel());
+                                    code.bipush(7)
+                                            .putstatic(NAME, "last", ConstantDescs.CD_int)
+                                            .loadConstant(value)
+                                            .tableswitch(
+                                                    cases.get(0),
+                                                    List.of(
+                                                            SwitchCase.of(Integer.MAX_VALUE - 1, cases.get(1)),
+                                                            SwitchCase.of(Integer.MAX_VALUE, cases.get(2))));
+                                    for (int i = 0; i < cases.size(); i++)
+                                        code.labelBinding(cases.get(i))
+                                                .loadConstant(i)
+                                                .ireturn();
+                                }));
     }
 
     @ParameterizedTest

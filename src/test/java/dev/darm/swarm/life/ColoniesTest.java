@@ -91,8 +91,10 @@ class ColoniesTest {
 
         for (int i = 0; i < 600; i++) node.colonies.age(5);
 
-        assertThat(node.agents()).containsAll(used).hasSizeLessThanOrEqualTo(3).anyMatch(one -> one.lineage()
-                .descendsFrom(Lineage.of(77)));
+        assertThat(node.agents())
+                .containsAll(used)
+                .hasSizeLessThanOrEqualTo(3)
+                .anyMatch(one -> one.lineage().descendsFrom(Lineage.of(77)));
     }
 
     @Test
