@@ -74,6 +74,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -510,16 +511,9 @@ public final class TeamDoor implements TeamPort {
                         "no-choice",
                         "the fleet has " + Plural.of(known.size(), "model") + ", so the router has no choice",
                         "two or more, which `./darm models add` gives it");
-            return jobs.await(
-                    jobs.begin(
-                            null,
-                            null,
-                            job -> new RouterTeaching(
-                                            new Examination(runner, workshop, budget, job.cancellation()),
-                                            job.progress())
-                                    .teach(tasks)),
-                    0,
-                    0);
+            return begun(job -> new RouterTeaching(
+                            new Examination(runner, workshop, budget, job.cancellation()), job.progress())
+                    .teach(tasks));
         });
     }
 
@@ -528,14 +522,13 @@ public final class TeamDoor implements TeamPort {
         Json.onlyFields(body, List.of("hash"), PULL);
         String hash = Json.text(body, "hash", PULL);
         if (!ModelFiles.isHash(hash)) throw Refusal.badRequest("bad-hash", "'" + hash + "' is no hash", PULL);
-        return jobs.await(
-                jobs.begin(
-                        null,
-                        null,
-                        job -> store.pullAside(hash, job.progress(), job.cancellation()::isCancelled)
-                                .thenApply(path -> Map.of("path", path.toString()))),
-                0,
-                0);
+        return begun(job -> store.pullAside(hash, job.progress(), job.cancellation()::isCancelled)
+                .thenApply(path -> Map.of("path", path.toString())));
+    }
+
+    /** Begins work that belongs to no team, and does not wait for it. */
+    private CompletionStage<JobView> begun(Function<Jobs.Handle, CompletionStage<?>> work) {
+        return jobs.await(jobs.begin(null, null, work), 0, 0);
     }
 
     /** Those of a study, rising; none for a training. */
