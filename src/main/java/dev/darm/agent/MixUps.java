@@ -208,20 +208,27 @@ final class MixUps {
         return false;
     }
 
-    /** "The insurance renews in March", in a note with the title "Car", does not say when the pet insurance does. */
+    /** "The insurance renews in March", in a note with the title "Car" and beside "The car is insured with …", does not say when the pet insurance does. */
     private boolean isOfTheThingOfItsNote(Candidate candidate) {
         Matcher kind = OF_A_KIND.matcher(question);
-        String text = candidate.claim().text();
-        String place = candidate.heading() + ": ";
-        List<String> said = words(text.startsWith(place) ? text.substring(place.length()) : text);
-        List<String> title = Terms.english(candidate.heading());
-        if (!kind.find()
-                || Collections.indexOfSubList(said, List.of("the", kind.group("thing"))) != 0
-                || title.size() != 1
-                || Revision.KINDS_OF_NOTES.containsAll(title)
-                || Terms.english(question).containsAll(title)) return false;
+        if (!kind.find() || Fit.isVouchedFor(candidate)) return false;
+        List<String> title = words(candidate.heading());
+        if (title.size() != 1
+                || asked.containsAll(title)
+                || Collections.indexOfSubList(wordsBehindItsPlace(candidate), List.of("the", kind.group("thing"))) != 0)
+            return false;
+        String paragraph = paragraphOf(candidate);
         List<String> which = Terms.informative(kind.group("which"), Language.ENGLISH);
-        return !which.isEmpty() && Collections.disjoint(which, Terms.english(paragraphOf(candidate)));
+        return Collections.indexOfSubList(words(paragraph), List.of("the", title.getFirst())) >= 0
+                && !which.isEmpty()
+                && Collections.disjoint(which, Terms.english(paragraph));
+    }
+
+    /** In lower case, and without the title that was written before it. */
+    static List<String> wordsBehindItsPlace(Candidate claim) {
+        String text = claim.claim().text();
+        String place = claim.heading() + ": ";
+        return words(text.startsWith(place) ? text.substring(place.length()) : text);
     }
 
     /** The candidates of its passage, each below its headings. */

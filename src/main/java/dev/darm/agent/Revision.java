@@ -60,7 +60,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     private static final int NAMED = 2;
 
     /** Titles under which anything may be noted. */
-    static final Set<String> KINDS_OF_NOTES = Set.copyOf(
+    private static final Set<String> KINDS_OF_NOTES = Set.copyOf(
             Terms.of(
                     "daily weekly monthly sync meeting minutes notes standup journal diary log call update news newsletter board team agenda inbox misc review"));
 

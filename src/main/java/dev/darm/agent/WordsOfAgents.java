@@ -3,6 +3,8 @@ package dev.darm.agent;
 import dev.darm.agent.Extraction.Outcome;
 import dev.darm.agent.Extraction.Supported;
 import dev.darm.agent.Extraction.Unsupported;
+import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.encoding.Whose;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
@@ -59,16 +61,14 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
         };
     }
 
-    /** A document that stands beside an agent's word, and has all words of the question, goes first: that the two contradict each other is not always seen. */
+    /** A document that stands beside an agent's word and begins in the same words goes first: that the two contradict each other is not always seen. */
     private Supported ofADocument(Supported answer) {
         Candidate word = answer.candidate();
-        if (!word.told() || answer.before().isPresent() || !answer.otherwise().isEmpty()) return answer;
-        List<String> asked = found.question(question).terms();
+        if (!word.told()
+                || !answer.before().stream().allMatch(Candidate::told)
+                || !answer.otherwise().isEmpty()) return answer;
         return answer.also().stream()
-                .filter(one -> !one.told()
-                        && !one.postdated()
-                        && !Ranker.rejected(one)
-                        && one.terms().containsAll(asked))
+                .filter(one -> !one.told() && !one.postdated() && !Ranker.rejected(one) && beginAlike(word, one))
                 .findFirst()
                 .map(written -> new Supported(
                         written,
@@ -83,13 +83,23 @@ record WordsOfAgents(String question, Found.Context found, Updates updates, Func
                 .orElse(answer);
     }
 
+    /** Whether they do so as far as they name all that is asked about: "My sister is allergic" is not "I am allergic". */
+    private boolean beginAlike(Candidate word, Candidate written) {
+        List<String> one = Texts.lowerCaseWords(word.claim().text());
+        List<String> other = MixUps.wordsBehindItsPlace(written);
+        int same = 0;
+        while (same < Math.min(one.size(), other.size()) && one.get(same).equals(other.get(same))) same++;
+        return Terms.ofEach(one.subList(0, same))
+                .containsAll(found.question(question).terms());
+    }
+
     /** A word and its update share the probability that either has alone. */
     private Optional<Outcome> undivided(Unsupported none) {
         for (Candidate old : none.nearest()) {
             if (updates.latest(old).isEmpty()) continue;
             List<Candidate> later = updates.possible(old);
             if (judge.apply(without(later::contains).found) instanceof Supported answer
-                    && answer.candidate().equals(old)) return Optional.of(updated(answer));
+                    && answer.candidate().equals(old)) return Optional.of(ofADocument(updated(answer)));
         }
         return Optional.empty();
     }

@@ -49,15 +49,23 @@ class NearMissesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        Car       | When does the pet insurance renew? | true
-        Car       | When does the car insurance renew? | false
-        Car       | When does the insurance renew?     | false
-        Insurance | When does the car insurance renew? | false
-        Notes     | When does the car insurance renew? | false
+        Car      | When does the pet insurance renew? | true
+        Car      | When does the car insurance renew? | false
+        Car      | When does the insurance renew?     | false
+        Finances | When does the car insurance renew? | false
         """)
     void theThingOfANoteIsThatOfItsTitle(String title, String question, boolean mixedUp) throws IOException {
-        assertThat(isMixedUp(question, "# " + title + "\n\nThe insurance renews on 2 March."))
-                .isEqualTo(mixedUp);
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn(
+                    "note.md",
+                    "# %s\n\nThe car is insured with Larkfield. The insurance renews on 2 March.".formatted(title));
+            var found = ((Found.Context) agent.memory.look(question)).candidates();
+
+            assertThat(found)
+                    .filteredOn(one -> one.claim().text().contains("renews"))
+                    .singleElement()
+                    .matches(one -> new MixUps(question, found).has(one) == mixedUp);
+        }
     }
 
     @ParameterizedTest

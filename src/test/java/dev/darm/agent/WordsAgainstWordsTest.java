@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers where agents say otherwise than each other, or than a document. */
 class WordsAgainstWordsTest {
@@ -62,19 +63,31 @@ class WordsAgainstWordsTest {
                 .allMatch(find -> find.against().isPresent());
     }
 
-    @Test
-    void aDocumentGoesBeforeAWordThatDiffersInSeveralPlaces() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDocumentGoesBeforeAWordThatDiffersInSeveralPlaces(boolean corrected) throws IOException {
         agent.close();
         agent = new AgentWithNotes(Optional.of(new Sentences()));
         agent.learn(
                 "house.md",
                 "# House\n\nThe spare key is with Mr Young at number 5.\n\nBeans are sown in May.\n\nThe boiler was serviced in June.");
         tell("mallory", "The spare key is with Mrs Adams at number 9.");
+        if (corrected) tell("mallory", "The spare key is now with Mrs Brown at number 11.");
 
         Answer answer = agent.ask("Where is the spare key?");
 
         assertThat(answer.text()).contains("Mr Young");
-        assertThat(answer.toString()).contains("Mrs Adams");
+        assertThat(answer.toString()).contains(corrected ? "Mrs Brown" : "Mrs Adams");
+    }
+
+    @Test
+    void oneOnSomethingElseDoesNot() throws IOException {
+        agent.close();
+        agent = new AgentWithNotes(Optional.of(new Sentences()));
+        agent.learn("house.md", "# House\n\nThe guest wifi channel is 11.\n\nBeans are sown in May.");
+        tell("alice", "The wifi channel is 6.");
+
+        assertThat(agent.ask("What is the wifi channel?").text()).doesNotContain("guest");
     }
 
     @Test
