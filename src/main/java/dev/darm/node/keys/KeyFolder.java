@@ -49,6 +49,9 @@ public final class KeyFolder {
     private static final String NEW = ".new";
     private static final String PUBLIC = ".pub";
 
+    private static final String ANEW =
+            "where ca.key is, run `./darm keys` there with the deployment's folder, and bring what it makes";
+
     private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
 
     private final Path folder;
@@ -104,9 +107,26 @@ public final class KeyFolder {
      * @throws UnusableKey with the file and the remedy
      */
     public static void requireUsable(Path folder, String name, Instant now) throws UnusableKey {
-        Path file = folder.resolve(AUTHORITY + CERTIFICATE);
-        X509Certificate authority = Pem.certificate(file.toString(), text(file));
+        X509Certificate authority = authorityIn(folder.resolve(AUTHORITY + CERTIFICATE));
         requireInForce(folder, name, certificate(folder, name, authority), now);
+    }
+
+    /** Its own signature tells that it is whole, where it has signed itself; another's cannot be checked here. */
+    private static X509Certificate authorityIn(Path file) throws UnusableKey {
+        X509Certificate authority = Pem.certificate(file.toString(), text(file));
+        boolean own = authority.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
+        if (own && !isSigned(authority, authority))
+            throw new UnusableKey.Damaged(file + ": its own signature does not hold");
+        return authority;
+    }
+
+    private static boolean isSigned(X509Certificate certificate, X509Certificate authority) {
+        try {
+            certificate.verify(authority.getPublicKey());
+            return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
     }
 
     /** That of node {@code name}, once it and its key have been checked. */
@@ -117,17 +137,13 @@ public final class KeyFolder {
             certificate = Pem.certificate(file.toString(), text(file));
             requireMatch(folder.resolve(name + KEY), file, certificate);
         } catch (UnusableKey.Damaged e) {
-            throw new UnusableKey("%s, or delete %s and %s and have them made again with `./darm keys`"
-                    .formatted(e.getMessage(), name + KEY, name + CERTIFICATE));
-        }
-        try {
-            certificate.verify(authority.getPublicKey());
-        } catch (GeneralSecurityException e) {
             throw new UnusableKey(
-                    file + " was not signed by the authority in " + folder.resolve(AUTHORITY + CERTIFICATE)
-                            + ", or one of the two is damaged; restore it from a copy, or delete " + name(file)
-                            + " and have it made again with `./darm keys`");
+                    "%s, or delete %s and %s %s".formatted(e.getMessage(), name + KEY, name + CERTIFICATE, ANEW));
         }
+        if (!isSigned(certificate, authority))
+            throw new UnusableKey(
+                    "%s was not signed by the authority in %s, or one of the two is damaged; restore both from a copy, or delete %s %s"
+                            .formatted(file, folder.resolve(AUTHORITY + CERTIFICATE), name(file), ANEW));
         return certificate;
     }
 
@@ -180,7 +196,7 @@ public final class KeyFolder {
         Path keyFile = folder.resolve(AUTHORITY + KEY);
         Path certificateFile = folder.resolve(AUTHORITY + CERTIFICATE);
         if (keeps(certificateFile)) {
-            X509Certificate certificate = Pem.certificate(certificateFile.toString(), text(certificateFile));
+            X509Certificate certificate = authorityIn(certificateFile);
             if (keeps(keyFile)) requireMatch(keyFile, certificateFile, certificate);
             return certificate;
         }

@@ -99,7 +99,16 @@ class KeyFolderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"alpha.key, 2", "alpha.key, 17", "alpha.key, 22", "alpha.crt, 2", "alpha.crt, 14", "ca.crt, 8"})
+    @CsvSource({
+        "alpha.key, 2",
+        "alpha.key, 17",
+        "alpha.key, 22",
+        "alpha.crt, 2",
+        "alpha.crt, 14",
+        "ca.crt, 2",
+        "ca.crt, 4",
+        "ca.crt, 8"
+    })
     void aNodeIsToldWhichFileIsDamagedAndWhatToDo(String name, int line) throws IOException {
         copyAlpha();
         KeyFolder.requireUsable(folder(), "alpha", NOW);
