@@ -276,7 +276,6 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 ground.rules().by(world.workers()),
                 settings,
                 world.random("ledger.nonce"));
-        world.clock().hasBeen(chain.tip().time());
         rememberCommitted();
         votes.recordsAbove(chain.height()).forEach(core::recall);
         votes.accusations().forEach(core::recall);
@@ -487,7 +486,6 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 }
                 case LedgerEntry.Commit(CommittedBlock block) -> {
                     chain.append(block);
-                    world.clock().hasBeen(chain.tip().time());
                     blockSyncs++;
                     committed = true;
                 }
@@ -497,6 +495,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
                 }
             }
         }
+        world.clock().hasBeen(chain.tip().time());
         if (remembered) votes.sync();
         if (committed && settings.keepBlocks() > 0)
             chain.prune(settings.keepBlocks(), settings.copied() ? copied : Long.MAX_VALUE);

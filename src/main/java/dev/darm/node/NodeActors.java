@@ -73,6 +73,7 @@ final class NodeActors {
         ThawWatch thaw = new ThawWatch(context.getSystem(), config, notary);
         int nodes = config.cluster().nodes().size();
         ground.world().clock().doubt(nodes > 1);
+        ground.world().clock().hasBeen(chain.tip().time());
         context.spawn(ClockWatch.create(ground.name(), nodes, thaw::tick), "clock");
         FabricSettings fabric = FabricSettings.of(ground.darm());
         if (ground.world().hasSensors() && !fabric.sensors().isEmpty())

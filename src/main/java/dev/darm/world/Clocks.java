@@ -3,6 +3,7 @@ package dev.darm.world;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,9 +49,9 @@ public final class Clocks {
      * @param elapsed a clock that is never set ({@link World#elapsed})
      */
     public Optional<Duration> judge(Collection<Reading> readings, Instant now, Instant past, Instant elapsed) {
-        // a node whose own clock is behind its past may still go forward, or stay
-        Duration furthestBack =
-                Duration.between(now, past.isBefore(now) ? past : now).minus(SteadyClock.HARMLESS);
+        // a node that is behind its past already may stay there, or go forward
+        Duration furthestBack = Collections.min(
+                List.of(Duration.between(now, past).minus(SteadyClock.HARMLESS), SteadyClock.JUMP.negated()));
         Optional<Duration> machine = majority(
                         readings.stream().map(Reading::machine).toList(), furthestBack)
                 // machines without a time may agree with each other, but not take it from one that has it

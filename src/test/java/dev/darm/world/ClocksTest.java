@@ -54,6 +54,15 @@ class ClocksTest {
     }
 
     @Test
+    void norDoesAMinorityGetThereInSmallSteps() {
+        Duration step = Duration.ofSeconds(-59);
+        Reading behind = new Reading(step, step);
+
+        assertThat(clocks.judge(List.of(RIGHT, behind, behind), NOW, NOW.plusSeconds(59), Instant.EPOCH))
+                .isEmpty();
+    }
+
+    @Test
     void halfOfTheNodesIsNoMajority() {
         Reading other = new Reading(YEAR, YEAR);
 
