@@ -21,7 +21,7 @@ record Arrival(String node, Stage stage, long height, String note) {
         JOINING("joining the cluster"),
         CATCHING_UP("catching up"),
         READY("ready"),
-        /** It had not answered when the time to wait was up. */
+        /** Its port is open, and it does not answer in time. */
         SILENT("not answering (its process is suspended, or its machine overloaded)"),
         /** It ended and is started again. */
         DOWN("down"),
@@ -50,7 +50,7 @@ record Arrival(String node, Stage stage, long height, String note) {
         if (ready) return new Arrival(process.name(), Stage.READY, 0, "");
         NodeApi.Reply chain = api.look(address, "/darm/chain");
         Stage stage = switch (chain.status()) {
-            case 0 -> Stage.STARTING;
+            case 0 -> api.isSilent(address) ? Stage.SILENT : Stage.STARTING;
             case 503 -> Stage.READING;
             default -> isUp(api.look(address, "/cluster/members").body()) ? Stage.CATCHING_UP : Stage.JOINING;
         };

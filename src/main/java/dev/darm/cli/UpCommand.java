@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -223,8 +224,13 @@ final class UpCommand implements Callable<Integer> {
         Target target = new Target();
         target.folder = deployment.folder();
         NodeApi all = target.api();
-        for (String address : deployment.addresses()) {
-            if (all.look(address, "/nap", patience).status() != 200) continue;
+        List<String> napping = deployment.addresses().stream()
+                .gather(Gatherers.mapConcurrent(
+                        deployment.addresses().size(), address -> all.look(address, "/nap", patience)))
+                .filter(reply -> reply.status() == 200)
+                .map(NodeApi.Reply::address)
+                .toList();
+        for (String address : napping) {
             target.api(address).post("/wake", NodeApi.JSON.createObjectNode(), Duration.ofSeconds(10));
             out.println("The node at " + address + " slept, and starts.");
         }

@@ -269,6 +269,11 @@ public final class NodeApi {
                 .anyMatch(CompletableFuture::join);
     }
 
+    /** Whether the port of the node is open, and it does not even say that it is alive. */
+    public boolean isSilent(String address) {
+        return whyNotAlive(withScheme(address), SIGN_OF_LIFE).orElse(null) instanceof Exchange.Late;
+    }
+
     /** Whether the node says anything at all. */
     private boolean lives(String address) {
         return whyNotAlive(address, SIGN_OF_LIFE).isEmpty();
