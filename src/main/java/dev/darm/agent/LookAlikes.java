@@ -34,7 +34,7 @@ final class LookAlikes {
     private static final int SHARED = 7;
 
     /** Words that differ in fewer letters may be spellings of one. */
-    private static final int APART = 3;
+    private static final int APART = 2;
 
     private LookAlikes() {}
 

@@ -66,6 +66,9 @@ final class MixUps {
     private static final Pattern OF_A_KIND =
             Pattern.compile("\\b(?:the|my|our) (?<which>\\p{Ll}++) (?<thing>\\p{Ll}++)");
 
+    private static final Pattern EXIT_CODE = Pattern.compile("(?i)\\b(?:exit|return) (?:code|status|value) \\d");
+    private static final Pattern OF_AN_END = Pattern.compile("(?i)exit|return|code|status|error|diagnos|terminat");
+
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
 
@@ -92,6 +95,7 @@ final class MixUps {
                 || isOfAVariant(text)
                 || isOfASibling(said, candidate)
                 || isOfANamesake(candidate)
+                || isNoExitCode(candidate.heading() + " " + text)
                 || isOfTheThingOfItsNote(candidate)
                 || Reversal.is(question, text);
     }
@@ -151,6 +155,11 @@ final class MixUps {
                         && !OF_STAYING.matcher(claim).find()
                 || WHO_HAS.matcher(question).lookingAt()
                         && HAD_ONCE.matcher(claim).matches();
+    }
+
+    /** Level 2 of a setting is not exit code 2. */
+    private boolean isNoExitCode(String placed) {
+        return EXIT_CODE.matcher(question).find() && !OF_AN_END.matcher(placed).find();
     }
 
     /** Who manages www.larkfield.org need not manage photos.larkfield.org. */

@@ -45,7 +45,7 @@ class NewerAnswersTest {
             Agreed 36 a year for members.
 
             ## Workshop
-            The band saw blade arrived and was fitted.
+            The new blade for the band saw has arrived and was fitted.
             The fire extinguisher has moved to the back door.
             """;
 
@@ -148,7 +148,7 @@ class NewerAnswersTest {
             Where is the first aid kit?                        | sink
             Who donated the tile cutter?                       | Bram
             How much did we have in the bank in January 2025?  | 2,140
-            What was the yearly membership fee originally?     | 30 euros
+            What was the yearly membership fee before?         | 30 euros
             """)
     void aLaterSentenceOnSomethingElseOrAnotherTimeTakesNoPlace(String question, String words) throws IOException {
         Answer answer = agent.ask(question);
