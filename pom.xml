@@ -26,8 +26,8 @@
     <akka.http.version>10.5.3</akka.http.version>
     <akka.management.version>1.4.0</akka.management.version>
     <akka.cassandra.version>1.1.1</akka.cassandra.version>
-    <aeron.version>1.54.4</aeron.version>
-    <agrona.version>2.7.2</agrona.version>
+    <aeron.version>1.46.9</aeron.version>
+    <agrona.version>1.23.1</agrona.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <kryo.version>5.7.1</kryo.version>

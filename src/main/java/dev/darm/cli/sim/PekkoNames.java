@@ -20,7 +20,7 @@ import java.util.zip.ZipOutputStream;
  */
 final class PekkoNames {
 
-    private static final String VERSION = "1.7.1";
+    private static final String VERSION = "1.7.0";
 
     /** A package as the JVM writes it. */
     private static final Pattern INTERNAL = Pattern.compile("(?<![a-z0-9_/.-])akka/");
