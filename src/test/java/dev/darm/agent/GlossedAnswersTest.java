@@ -48,7 +48,7 @@ class GlossedAnswersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            Wie viel Beitrag zahle ich pro Jahr?          | 48 Euro
+            Wie hoch ist der Beitrag pro Jahr?            | 48 Euro
             Wer verwahrt den Schlüssel der Werkstatt?     | Ottinger
             Ersatzschlüssel Werkstatt                     | Ottinger
             Où mettre ma bicyclette ?                     | cave
