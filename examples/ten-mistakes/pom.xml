@@ -59,9 +59,9 @@
         <executions><execution><goals><goal>properties</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- older versions, such as those that Maven 3.8 brings, find no test of JUnit 5 or 6 and say that all is well -->
+        <!-- older versions, such as those that Maven 3.8 brings, find no test of JUnit 5 or 6 and say that all is well; 3.7 does not run on Maven 3.8 -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.6.1</version>
         <configuration>
           <!-- TieredStopAtLevel spares the JVM's second compiler, which does not pay in a run of a minute; for hundreds of seeds
                put -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6 in its place -->
