@@ -1,7 +1,7 @@
 # Sourced by the launcher: shows how far a build is, from its output.
 
 # How many plugins `mvn package` runs. Only the bar needs it.
-progress_steps=13
+progress_steps=18
 
 # Copies what it reads to file $1 and shows what happens, named $2: on a terminal in one line, elsewhere in a line now and then.
 # $3 is what happens when it is no build, which then has no bar.
