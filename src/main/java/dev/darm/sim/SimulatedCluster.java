@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -178,7 +179,8 @@ public final class SimulatedCluster implements AutoCloseable {
     }
 
     private boolean advance(BooleanSupplier enough, Duration atMost, long pause, BooleanSupplier changed) {
-        long end = engine.now() + atMost.toNanos();
+        // "for ever" is more than a long holds
+        long end = engine.now() + Math.min(TimeUnit.NANOSECONDS.convert(atMost), Long.MAX_VALUE - engine.now());
         while (!enough.getAsBoolean()) {
             if (engine.now() >= end) return false;
             Happening next = happenings.peek();
@@ -316,7 +318,7 @@ public final class SimulatedCluster implements AutoCloseable {
         begun(node(name));
     }
 
-    /** Ends a node's actor system in good order, and then its program: it leaves the cluster. */
+    /** Ends a node's actor system in good order, and then its program: it leaves the cluster. That takes virtual time, which must pass before a {@link #restart}. */
     public void stop(String name) {
         ClusterNode node = node(name);
         node.machine().submit(node.incarnation(), node::stop);

@@ -57,6 +57,9 @@ final class UserNodeSettings {
 
     private static final String JOURNAL = "akka.persistence.journal.plugin";
 
+    private static final String SNAPSHOTS = "akka.persistence.snapshot-store.plugin";
+    private static final String OPTIONAL = ".snapshot-is-optional";
+
     private static final String ON_ITS_DISK = """
             akka.persistence.journal.plugin = "darm.journal.segment"
             akka.persistence.snapshot-store.plugin = "darm.journal.snapshots"
@@ -152,7 +155,8 @@ final class UserNodeSettings {
                             .toList());
         return ConfigFactory.parseMap(place)
                 .withFallback(overlay)
-                .withFallback(withAdapters(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
+                .withFallback(
+                        inThePlaceOfTheirs(ConfigFactory.parseString(shared ? SHARED : ON_ITS_DISK), users, given))
                 // a program that parses its settings and does not load them leaves the libraries' to Akka
                 .withFallback(plugins(users.withFallback(ConfigFactory.defaultReference()), shared))
                 .withFallback(dispatchers(users, overlay.resolve()))
@@ -199,15 +203,32 @@ final class UserNodeSettings {
         return asked.stream().anyMatch(OF_A_SERVICE.asPredicate());
     }
 
-    /** Akka looks for event adapters in the section of the journal, so they move to the one in its place. */
-    private static Config withAdapters(Config instead, Config users, Config given) {
+    /**
+     * The simulated journal and snapshot store, with what Akka looks for in the sections of the user's: event adapters, and whether a snapshot may be unreadable. The user's
+     * are not started.
+     */
+    private static Config inThePlaceOfTheirs(Config instead, Config users, Config given) {
         // a test that asks for the shared journal has named that one
-        String own = journal(users).equals(instead.getString(JOURNAL)) ? journal(given) : journal(users);
-        Config all = instead;
+        Config naming = plugin(users, JOURNAL).equals(instead.getString(JOURNAL)) ? given : users;
+        String own = plugin(naming, JOURNAL);
+        String store = plugin(naming, SNAPSHOTS);
+        Config all = instead.withFallback(without(own, "akka.persistence.journal.auto-start-journals", users))
+                .withFallback(without(store, "akka.persistence.snapshot-store.auto-start-snapshot-stores", users));
+        if (!store.isEmpty() && users.hasPath(store + OPTIONAL))
+            all = all.withValue(instead.getString(SNAPSHOTS) + OPTIONAL, users.getValue(store + OPTIONAL));
         for (String key : List.of(".event-adapters", ".event-adapter-bindings"))
             if (!own.isEmpty() && users.hasPath(own + key))
                 all = all.withValue(instead.getString(JOURNAL) + key, users.getValue(own + key));
         return all;
+    }
+
+    private static Config without(String plugin, String list, Config users) {
+        if (!users.hasPath(list)) return ConfigFactory.empty();
+        return ConfigFactory.parseMap(Map.of(
+                list,
+                users.getStringList(list).stream()
+                        .filter(one -> !one.equals(plugin))
+                        .toList()));
     }
 
     /** Whether the test says of this node that it is no member of a cluster, as a client is none. */
@@ -220,15 +241,15 @@ final class UserNodeSettings {
                 && OUTSIDE.matcher(stated.getString(PROVIDER)).matches();
     }
 
-    private static String journal(Config settings) {
+    private static String plugin(Config settings, String path) {
         // an object there is no fault to Akka as long as each actor names its own
-        return settings.hasPath(JOURNAL) && settings.getValue(JOURNAL).valueType() == ConfigValueType.STRING
-                ? settings.getString(JOURNAL)
+        return settings.hasPath(path) && settings.getValue(path).valueType() == ConfigValueType.STRING
+                ? settings.getString(path)
                 : "";
     }
 
     private static boolean hasServer(Config users) {
-        String plugin = journal(users);
+        String plugin = plugin(users, JOURNAL);
         if (plugin.isEmpty()) return false;
         return !OWN_JOURNAL
                 .matcher(users.hasPath(plugin + ".class") ? users.getString(plugin + ".class") : plugin)

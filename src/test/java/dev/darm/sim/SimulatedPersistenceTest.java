@@ -38,13 +38,16 @@ import akka.persistence.state.DurableStateStoreRegistry;
 import akka.persistence.state.javadsl.DurableStateStore;
 import akka.persistence.state.javadsl.DurableStateUpdateStore;
 import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.SnapshotAdapter;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.state.javadsl.DurableStateBehavior;
+import akka.serialization.JSerializer;
 import akka.stream.javadsl.Source;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +61,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Akka Persistence of a user's actors on the modelled disk. */
@@ -177,6 +181,91 @@ class SimulatedPersistenceTest {
             cluster.run(Duration.ofSeconds(5));
 
             assertThat(shown).containsEntry("n1", "Ab");
+        }
+    }
+
+    /** Writes a text, and cannot read it again. */
+    public static final class Forgetful extends JSerializer {
+        @Override
+        public int identifier() {
+            return 4711;
+        }
+
+        @Override
+        public boolean includeManifest() {
+            return false;
+        }
+
+        @Override
+        public byte[] toBinary(Object object) {
+            return new byte[1];
+        }
+
+        @Override
+        public Object fromBinaryJava(byte[] bytes, Class<?> manifest) {
+            throw new IllegalArgumentException("unreadable");
+        }
+    }
+
+    /** Its snapshots are builders, so that only these go to {@link Forgetful}. */
+    private static final class UnreadableLedger extends Ledger {
+        UnreadableLedger(String node, Map<String, String> shown) {
+            super(node, shown);
+        }
+
+        @Override
+        public SnapshotAdapter<String> snapshotAdapter() {
+            return new SnapshotAdapter<>() {
+                @Override
+                public Object toJournal(String state) {
+                    return new StringBuilder(state);
+                }
+
+                @Override
+                public String fromJournal(Object stored) {
+                    return stored.toString();
+                }
+            };
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "akka.persistence.journal.inmem, on, abc",
+        "akka.persistence.journal.inmem, off, ab",
+        "their-server, on, abc"
+    })
+    void aSnapshotThatCannotBeReadIsPassedOverWhereTheSettingsSaySo(String journal, String optional, String state) {
+        Map<String, String> shown = new TreeMap<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
+                .nodes(1, node -> new UnreadableLedger(node.name(), shown))
+                .config("""
+                        akka.actor.provider = local
+                        akka.actor.serializers.forgetful = "%3$s"
+                        akka.actor.serialization-bindings { "java.lang.StringBuilder" = forgetful }
+                        akka.persistence.journal { plugin = %1$s, auto-start-journals = [%1$s] }
+                        akka.persistence.snapshot-store { plugin = their-store, auto-start-snapshot-stores = [their-store] }
+                        their-store.snapshot-is-optional = %2$s
+                        """.formatted(journal, optional, Forgetful.class.getName()))
+                .start()) {
+            tell(cluster, "n1", "a");
+            tell(cluster, "n1", "b");
+            cluster.run(SECOND).crash("n1");
+            cluster.run(SECOND).restart("n1");
+            tell(cluster, "n1", "c");
+            cluster.run(Duration.ofSeconds(5));
+
+            assertThat(shown).containsEntry("n1", state);
+        }
+    }
+
+    @Test
+    void aWaitMayHaveNoEnd() {
+        try (SimulatedCluster cluster = writerAndReader().start()) {
+            CompletableFuture<String> later = new CompletableFuture<>();
+            cluster.in(SECOND, () -> later.complete("done"));
+
+            assertThat(cluster.await(later, ChronoUnit.FOREVER.getDuration())).isEqualTo("done");
         }
     }
 
