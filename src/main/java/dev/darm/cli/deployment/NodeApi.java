@@ -255,7 +255,7 @@ public final class NodeApi {
     }
 
     private void giveUpIfItHangs(Exchange exchange, String address, Duration patience) {
-        if (whyNotAlive(address, patience).orElse(null) instanceof Exchange.Late)
+        if (isSilent(address, patience))
             exchange.giveUp(new Exchange.Late(
                     "it hangs: its port is open, but for %d s it has not even said that it is alive; is its process suspended, or its machine overloaded?"
                             .formatted(patience.toSeconds())));
@@ -271,7 +271,11 @@ public final class NodeApi {
 
     /** Whether the port of the node is open, and it does not even say that it is alive. */
     public boolean isSilent(String address) {
-        return whyNotAlive(withScheme(address), SIGN_OF_LIFE).orElse(null) instanceof Exchange.Late;
+        return isSilent(withScheme(address), SIGN_OF_LIFE);
+    }
+
+    private boolean isSilent(String address, Duration patience) {
+        return whyNotAlive(address, patience).orElse(null) instanceof Exchange.Late;
     }
 
     /** Whether the node says anything at all. */
