@@ -79,8 +79,17 @@ final class EventLog implements AutoCloseable {
         (positions.isEmpty() ? dead : live).put(positions.oldest(), entry.persistenceId());
     }
 
-    /** Appends events that were persisted together; durable after {@link #sync}. */
+    /**
+     * Appends events that were persisted together; durable after {@link #sync}.
+     *
+     * @throws IllegalStateException when the number of the first is taken: of two events with one number only one would be replayed
+     */
     void append(Written batch, byte[] bytes) throws IOException {
+        long highest = highest(batch.persistenceId());
+        if (batch.firstSequence() <= highest)
+            throw new IllegalStateException(
+                    "event %d of %s is not written, for the journal has come to %d already: two actors write under that id"
+                            .formatted(batch.firstSequence(), batch.persistenceId(), highest));
         learn(log.append(bytes), batch);
     }
 

@@ -114,7 +114,11 @@ final class RedisStore implements Extension, FieldStore {
     /** Of a snapshot the node notes on its own disk how far the hash has come. */
     @Override
     public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
-        return change(id, fields -> List.of(), added, snapshot);
+        Function<Set<String>, List<String>> none = fields -> {
+            if (!snapshot && FieldStore.isTaken(fields, added)) throw FieldStore.secondWriter(id);
+            return List.of();
+        };
+        return change(id, none, added, snapshot);
     }
 
     @Override

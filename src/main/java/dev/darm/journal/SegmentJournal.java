@@ -21,8 +21,8 @@ import scala.concurrent.Future;
  * The Akka journal {@code darm.journal.segment} on the node's {@link EventLog}.
  *
  * <p>A batch that cannot be stored as it is (no serializer, too large) is <em>rejected</em>: its actor is told and nothing
- * was written. A disk that fails makes the write <em>fail</em>: its actor stops, since nobody knows what was stored. Reads
- * of an id wait for the writes before them.
+ * was written. A disk that fails makes the write <em>fail</em>: its actor stops, since nobody knows what was stored. So does
+ * an event whose number is taken, as by a second actor with that id. Reads of an id wait for the writes before them.
  */
 public final class SegmentJournal extends AsyncWriteJournal {
 

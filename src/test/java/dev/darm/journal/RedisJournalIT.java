@@ -101,6 +101,19 @@ class RedisJournalIT {
     }
 
     @Test
+    void aSecondActorWithThatIdDoesNotOverwriteWhatWasAcknowledged() {
+        ActorRef<Counter.Command> second = node.spawn(Counter.inRedis("counter"));
+        second.tell(new Counter.Ask(replies.ref()));
+        acknowledged();
+        store(1);
+
+        second.tell(new Counter.Tell(List.of("another"), replies.ref()));
+
+        replies.expectTerminated(second, PATIENCE);
+        assertThat(afterRestart("one")).containsExactly("word 0");
+    }
+
+    @Test
     void eventsAndSnapshotsOutlastBothProcessesAndOldOnesGo() throws Exception {
         store(20);
         tell("two", "at once");

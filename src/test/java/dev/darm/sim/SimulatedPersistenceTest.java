@@ -136,6 +136,38 @@ class SimulatedPersistenceTest {
     }
 
     @Test
+    void ofTwoActorsWithOneIdOnANodeTheSecondToWriteIsNotConfirmed() {
+        Map<String, String> shown = new TreeMap<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
+                .nodes(
+                        1,
+                        node -> Behaviors.<String>setup(context -> {
+                            var first = context.spawn(new Ledger("first", shown), "first");
+                            var second = context.spawn(new Ledger("second", shown), "second");
+                            return Behaviors.receiveMessage(line -> {
+                                (line.equals("b") ? second : first).tell(line);
+                                return Behaviors.same();
+                            });
+                        }))
+                .config("akka.actor.provider = local")
+                .start()) {
+            for (String line : List.of("a", "b")) {
+                cluster.run(SECOND);
+                tell(cluster, "n1", line);
+            }
+            cluster.run(SECOND);
+            assertThat(shown).containsOnlyKeys("first");
+
+            cluster.crash("n1");
+            cluster.run(SECOND).restart("n1");
+            tell(cluster, "n1", "c");
+            cluster.run(Duration.ofSeconds(5));
+
+            assertThat(shown).containsExactly(Map.entry("first", "ac"));
+        }
+    }
+
+    @Test
     void theJournalOfAServerIsOneForAllNodesAndRefusesASecondWriter() {
         sharedAndOfOneWriter(
                 SimulatedCluster.named("ledgers").config("akka.persistence.journal.plugin = jdbc-journal"));

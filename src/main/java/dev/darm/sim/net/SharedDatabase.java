@@ -2,6 +2,7 @@ package dev.darm.sim.net;
 
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.engine.Machine;
+import dev.darm.world.FieldStore;
 import dev.darm.world.SharedStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,19 +93,14 @@ public final class SharedDatabase {
         @Override
         public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
             return request(id, fields -> {
-                        boolean taken = !snapshot
-                                && added.keySet().stream()
-                                        .anyMatch(name -> !name.equals(HIGHEST) && fields.containsKey(name));
-                        if (taken) return true;
+                        if (!snapshot && FieldStore.isTaken(fields.keySet(), added)) return true;
                         fields.putAll(added);
                         for (String name : added.keySet())
                             if (!snapshot && !name.equals(HIGHEST)) order.add(new Place(id, fields, name));
                         return false;
                     })
                     .thenAccept(taken -> {
-                        if (taken)
-                            throw new IllegalStateException(
-                                    "another writer has stored an event of " + id + " with this sequence number");
+                        if (taken) throw FieldStore.secondWriter(id);
                     });
         }
 
