@@ -1,16 +1,19 @@
 package dev.darm.sim;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Enumeration;
 import java.util.List;
-import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +37,9 @@ public final class Hardware {
         URL place = Hardware.class.getResource(PLACE + "/hardware");
         if (place == null) throw new IllegalStateException("no " + PLACE + "/hardware on the class path");
         try {
-            URI uri = place.toURI();
-            return uri.getScheme().equals("file") ? Path.of(uri).resolveSibling("") : unpacked(uri);
+            return place.openConnection() instanceof JarURLConnection packed
+                    ? unpacked(packed.getJarFile())
+                    : Path.of(place.toURI()).resolveSibling("");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (URISyntaxException e) {
@@ -43,17 +47,26 @@ public final class Hardware {
         }
     }
 
-    private static Path unpacked(URI inJar) throws IOException {
+    /** @param jar stays open: it is the one that the JVM keeps for all addresses within it */
+    private static Path unpacked(JarFile jar) throws IOException {
         Path folder = Files.createTempDirectory("darm-hardware");
         folder.toFile().deleteOnExit();
-        try (FileSystem jar = FileSystems.newFileSystem(inJar, Map.of());
-                Stream<Path> found = Files.walk(jar.getPath(PLACE))) {
-            for (Path file : found.sorted().toList()) {
-                Path copy = folder.resolve(jar.getPath(PLACE).relativize(file).toString());
-                if (Files.isDirectory(file)) Files.createDirectories(copy);
-                else Files.copy(file, copy);
-                copy.toFile().deleteOnExit();
-            }
+        String within = PLACE.substring(1) + "/";
+        List<JarEntry> entries = new ArrayList<>();
+        for (Enumeration<JarEntry> all = jar.entries(); all.hasMoreElements(); ) {
+            JarEntry entry = all.nextElement();
+            if (entry.getName().startsWith(within)) entries.add(entry);
+        }
+        // a folder before what is in it, and so deleted after that
+        entries.sort(Comparator.comparing(JarEntry::getName));
+        for (JarEntry entry : entries) {
+            Path copy = folder.resolve(entry.getName().substring(within.length()));
+            if (entry.isDirectory()) Files.createDirectories(copy);
+            else
+                try (InputStream bytes = jar.getInputStream(entry)) {
+                    Files.copy(bytes, copy);
+                }
+            copy.toFile().deleteOnExit();
         }
         return folder;
     }

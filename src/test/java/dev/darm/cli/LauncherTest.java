@@ -7,17 +7,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When {@code ./darm} builds, with a JDK and a Maven that only say what they are asked to do. */
 @Tag("process")
 class LauncherTest {
+
+    /** Later than all sources. */
+    private static final FileTime BUILT = FileTime.from(Instant.parse("2100-01-01T00:00:00Z"));
+
+    private Map<String, String> environment = Map.of();
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -60,6 +69,7 @@ class LauncherTest {
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().merge("PATH", folder.resolve("bin") + ":", (path, first) -> first + path);
         builder.environment().remove("DARM_NO_BUILD");
+        builder.environment().putAll(environment);
         Path said = folder.resolve("said");
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
@@ -79,6 +89,42 @@ class LauncherTest {
         assertThat(darm("down")).contains("darm.jar down");
 
         assertThat(folder.resolve("target/found-meanwhile")).doesNotExist();
+    }
+
+    /** A checkout that is built, with woven classes of the time {@code woven} and a record of them. */
+    private void layRecord(FileTime woven, String record) throws IOException {
+        write("target/darm-woven.jar", "woven");
+        write("target/darm-runs.aot", record);
+        write("target/built-from", "unknown");
+        Files.setLastModifiedTime(folder.resolve("target/darm.jar"), BUILT);
+        Files.setLastModifiedTime(folder.resolve("target/darm-woven.jar"), woven);
+    }
+
+    @Test
+    void onlyAShortRunStartsFromTheRecordedClasses() throws Exception {
+        layRecord(BUILT, "classes");
+
+        assertThat(darm("sim", "run", "a.conf", "--short"))
+                .contains("-XX:AOTCache=", "darm-woven.jar sim run")
+                .doesNotContain("-javaagent");
+        assertThat(darm("sim", "run", "a.conf")).contains("-javaagent", "darm.jar sim run");
+    }
+
+    @Test
+    void aRecordThatFailedIsNeitherUsedNorTriedAgain() throws Exception {
+        layRecord(BUILT, "");
+
+        assertThat(darm("sim", "run", "a.conf", "--short")).contains("-javaagent", "darm.jar sim run");
+        assertThat(folder.resolve("target/runs.lock")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void classesThatWereWovenOfAnotherBuildAreNotRun(int hours) throws Exception {
+        layRecord(FileTime.from(BUILT.toInstant().plus(Duration.ofHours(hours))), "classes");
+        environment = Map.of("DARM_NO_BUILD", "1");
+
+        assertThat(darm("sim", "run", "a.conf", "--short")).contains("-javaagent", "darm.jar sim run");
     }
 
     @Test

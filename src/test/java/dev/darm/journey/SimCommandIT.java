@@ -1,6 +1,7 @@
 package dev.darm.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.darm.sim.trace.Build;
 import dev.darm.sim.trace.EventKind;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,41 @@ class SimCommandIT {
         assertThat(plain.err()).contains("-javaagent:").contains("-XX:hashCode=2");
     }
 
+    @Test
+    @Tag("long")
+    void aShortRunFromRecordedClassesIsTheOneWithoutThem() throws Exception {
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v flock").start().waitFor() == 0, "needs flock");
+        LocalCluster.Ran prepared = launched("prepare", "sim");
+        assertThat(prepared.exit()).as(prepared::toString).isZero();
+        Path loaded = temp.resolve("loaded");
+        List<String> run = List.of("sim", "run", "sim/split-brain.conf", "--short", "--until", "100s");
+
+        LocalCluster.Ran recorded = started("./darm", run, Map.of("DARM_SIM_OPTS", "-Xlog:class+load:file=" + loaded));
+        List<String> weaving = new ArrayList<>(List.of(
+                "@scripts/sim.jvmopts",
+                "-XX:TieredStopAtLevel=1",
+                "-javaagent:target/darm-agent.jar",
+                "-Ddarm.home=."));
+        weaving.addAll(List.of("-jar", "target/darm.jar"));
+        weaving.addAll(run);
+        LocalCluster.Ran plain =
+                started(Path.of(System.getProperty("java.home"), "bin", "java").toString(), weaving, Map.of());
+
+        assertThat(hash(recorded)).isEqualTo(hash(plain));
+        assertThat(Files.readAllLines(loaded))
+                .filteredOn(line -> line.endsWith("source: shared objects file"))
+                .anyMatch(line -> line.contains(" akka.actor.ActorCell "))
+                .anyMatch(line -> line.contains(" akka.actor.ActorSystemImpl$$Lambda"));
+    }
+
+    private static String hash(LocalCluster.Ran ran) {
+        return ran.out()
+                .lines()
+                .filter(line -> line.startsWith("trace hash"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(ran));
+    }
+
     private Path trace(Build build) throws IOException {
         Path file = temp.resolve("run.trace");
         TraceHeader header = new TraceHeader(build, "storm", "duration = 5 m\n", 42, "25", "0");
@@ -91,8 +128,13 @@ class SimCommandIT {
     }
 
     private LocalCluster.Ran launched(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("./darm"));
-        command.addAll(List.of(arguments));
+        return started("./darm", List.of(arguments), Map.of());
+    }
+
+    private LocalCluster.Ran started(String program, List<String> arguments, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(program));
+        command.addAll(arguments);
         Path out = temp.resolve("out");
         Path err = temp.resolve("err");
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -101,8 +143,9 @@ class SimCommandIT {
                 .redirectError(err.toFile());
         builder.environment().put("DARM_NO_BUILD", "1");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(environment);
         Process process = builder.start();
-        assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(15, TimeUnit.MINUTES)).isTrue();
         return new LocalCluster.Ran(process.exitValue(), Files.readString(out), Files.readString(err));
     }
 }

@@ -24,7 +24,7 @@ final class OwnJvm {
         String classes = System.getProperty("java.class.path");
         // with an agent the JVM appends the agent's jar to the path of the one that it runs
         String first = classes.split(System.getProperty("path.separator"), 2)[0];
-        if (first.endsWith("darm.jar")) command.addAll(List.of("-jar", first));
+        if (first.endsWith("darm.jar") || first.endsWith("darm-woven.jar")) command.addAll(List.of("-jar", first));
         else command.addAll(List.of("-cp", classes, MAIN));
         command.addAll(arguments);
         return command;

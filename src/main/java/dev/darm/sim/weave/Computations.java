@@ -24,7 +24,7 @@ public final class Computations {
     private static final String TWO = "compute(Ljava/lang/Object;Ljava/util/function/BiFunction;)Ljava/lang/Object;";
 
     /** The methods, by name. */
-    static final List<String> NAMES = List.of("computeIfAbsent", "compute");
+    static final SoughtNames NAMES = SoughtNames.of("computeIfAbsent", "compute");
 
     /** A value that a step computes; the step keeps its monitor meanwhile. */
     private record Computing(Surroundings here, Map<?, ?> map, Object key) {

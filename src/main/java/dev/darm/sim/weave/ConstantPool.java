@@ -3,7 +3,6 @@ package dev.darm.sim.weave;
 import java.lang.classfile.ClassFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Set;
 
 /** The constant pool of a class file, as far as redirection needs it (JVM specification, §4.4). */
@@ -83,7 +82,7 @@ final class ConstantPool {
     }
 
     /** Whether the class names one of {@code classes}, or has one of {@code names} for anything, in its pool. */
-    boolean mentions(Set<String> classes, List<String> names) {
+    boolean mentions(Set<String> classes, SoughtNames names) {
         for (int i = 1; i < count(); i++) {
             int tag = tag(i);
             if (tag == CLASS && classes.contains(soughtClass(i))) return true;
@@ -93,7 +92,7 @@ final class ConstantPool {
     }
 
     /** Whether anything in the class is called by one of {@code names}. */
-    boolean names(List<String> names) {
+    boolean names(SoughtNames names) {
         for (int i = 1; i < count(); i++) if (tag(i) == UTF8 && isOneOf(i, names)) return true;
         return false;
     }
@@ -120,14 +119,8 @@ final class ConstantPool {
         return false;
     }
 
-    boolean isOneOf(int utf8, List<String> names) {
-        int length = u2(at[utf8] + 1);
-        for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            if (name.length() == length && name.charAt(0) == bytes[at[utf8] + 3] && name.equals(text(utf8)))
-                return true;
-        }
-        return false;
+    boolean isOneOf(int utf8, SoughtNames names) {
+        return names.mayHave(bytes[at[utf8] + 3], u2(at[utf8] + 1)) && names.contains(text(utf8));
     }
 
     /** The class file with {@code added} entries at the pool's end, {@code addedCount} of them. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Heirs {
 
-    private static final List<String> NAMES = List.of(
+    private static final SoughtNames NAMES = SoughtNames.of(
             "start",
             "join",
             "isAlive",
@@ -51,7 +51,8 @@ final class Heirs {
     private static final Set<String> METHODS = Instances.methods(NAMES);
 
     /** The static methods that a thread's own class calls without naming {@code Thread}. */
-    static final List<String> OF_THREADS = List.of("sleep", "yield", "onSpinWait", "interrupted", "currentThread");
+    static final SoughtNames OF_THREADS =
+            SoughtNames.of("sleep", "yield", "onSpinWait", "interrupted", "currentThread");
 
     static final String THREAD = "java/lang/Thread";
     private static final String WORKER = "java/util/concurrent/ForkJoinWorkerThread";

@@ -23,6 +23,8 @@ final class Initialisers {
     /** Every run loads thousands of their classes, and the tests show that these draw nothing so. */
     private static final List<String> KNOWN = List.of("akka/", "scala/", "com/typesafe/", "dev/darm/");
 
+    private static final SoughtNames INITIALISER = SoughtNames.of(ProcessBound.INITIALISER);
+
     /** In bytes. In a longer one a jump might not reach any more. */
     private static final int LONGEST = Short.MAX_VALUE - 8;
 
@@ -30,9 +32,7 @@ final class Initialisers {
 
     /** @param foreign whether the class is of an application or its tests */
     static boolean any(ClassLoader loader, String name, ConstantPool pool, boolean foreign) {
-        return (foreign || !Origin.begins(name, KNOWN))
-                && pool.names(List.of(ProcessBound.INITIALISER))
-                && seesTheWorld(loader);
+        return (foreign || !Origin.begins(name, KNOWN)) && pool.names(INITIALISER) && seesTheWorld(loader);
     }
 
     /** The classes of a loader that is kept apart, as that of a plug-in is, could not make the call. */

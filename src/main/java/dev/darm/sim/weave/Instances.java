@@ -10,7 +10,6 @@ import java.net.URLConnection;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -78,7 +77,7 @@ public final class Instances extends QueueWaits {
             Map.of("fork()Ljava/util/concurrent/ForkJoinTask;", "java/util/concurrent/ForkJoinTask");
 
     /** The methods that are looked for by their names. */
-    static final List<String> NAMES = List.of(
+    static final SoughtNames NAMES = SoughtNames.of(
             "fork",
             "wait",
             "notify",
@@ -116,7 +115,7 @@ public final class Instances extends QueueWaits {
     }
 
     /** The methods with one of {@code names} that are replaced, each as its name and descriptor. */
-    static Set<String> methods(List<String> names) {
+    static Set<String> methods(SoughtNames names) {
         Set<String> methods = new TreeSet<>();
         for (String call : TYPES.keySet()) {
             String method = call.substring(call.indexOf('.') + 1);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the few methods by which the JDK reads the wall clock or runs a stream in parallel for its callers: too many ways lead there to redirect each, from
  * {@code MonthDay.now()} to the date of an entry of a zip file. The JDK cannot see this package, so it knows a {@link WorldThread} as an {@code InstantSource}.
- * It also makes the immutable collections {@link Unsalted}.
+ * It also makes the immutable collections {@link Unsalted}, and brings in the {@link MethodTypeHashes}.
  */
 final class JdkClasses implements ClassFileTransformer {
 
@@ -50,11 +50,18 @@ final class JdkClasses implements ClassFileTransformer {
 
     /** Not {@code Date}: by that the JDK checks certificates, and those of today were not valid yet when runs begin. */
     private static final Map<String, ClassTransform> CHANGES = Map.of(
-            "java/time/Clock", INSTANT,
-            "java/util/GregorianCalendar", MILLIS,
-            "java/util/Properties", DATE,
-            "java/util/zip/ZipOutputStream", MILLIS,
-            "java/util/stream/AbstractPipeline", SEQUENTIAL);
+            "java/time/Clock",
+            INSTANT,
+            "java/util/GregorianCalendar",
+            MILLIS,
+            "java/util/Properties",
+            DATE,
+            "java/util/zip/ZipOutputStream",
+            MILLIS,
+            "java/util/stream/AbstractPipeline",
+            SEQUENTIAL,
+            MethodTypeHashes.TYPE,
+            MethodTypeHashes.CHANGE);
 
     private JdkClasses() {}
 
@@ -66,7 +73,9 @@ final class JdkClasses implements ClassFileTransformer {
             for (String name : names) types.add(Class.forName(name.replace('/', '.'), false, null));
             // it stays: a library of mocks changes a class anew from its first bytes
             instrumentation.addTransformer(new JdkClasses(), true);
+            MethodTypeHashes hashes = new MethodTypeHashes();
             instrumentation.retransformClasses(types.toArray(Class<?>[]::new));
+            hashes.enterAnew();
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
             throw new IllegalStateException(
                     "this JDK's collections, clocks or streams are made otherwise than known", e);

@@ -104,7 +104,8 @@ enum Origin {
         return false;
     }
 
-    private static String path(@Nullable ProtectionDomain domain) {
+    /** The path in the address of the folder or jar; empty where there is none. */
+    static String path(@Nullable ProtectionDomain domain) {
         CodeSource source = domain == null ? null : domain.getCodeSource();
         return source == null || source.getLocation() == null
                 ? ""

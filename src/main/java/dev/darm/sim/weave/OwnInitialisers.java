@@ -27,7 +27,6 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -71,7 +70,7 @@ final class OwnInitialisers {
         owners.removeIf(owner -> !found.inherits(loader, owner));
         boolean bound = found.is(loader, name);
         boolean inherits = found.inherits(loader, name);
-        if (!inherits && owners.isEmpty() && !pool.names(List.of(BY_NAME))) return bytes;
+        if (!inherits && owners.isEmpty() && !pool.names(SoughtNames.of(BY_NAME))) return bytes;
         if (bound) FirstUses.expect(name.replace('/', '.'));
         ClassModel model = classFile.parse(bytes);
         return classFile.transformClass(model, new OwnInitialisers(model, bound, inherits, owners)::accept);

@@ -10,13 +10,12 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Fails a run in which an application takes the simulated read journal or store of states for that of its server; the failed cast would only stop an actor. */
 public final class ReadJournals {
 
-    private static final List<String> OF_SERVERS = List.of(
+    private static final SoughtNames OF_SERVERS = SoughtNames.of(
             "akka/persistence/cassandra/query/javadsl/CassandraReadJournal",
             "akka/persistence/cassandra/query/scaladsl/CassandraReadJournal",
             "akka/persistence/jdbc/query/javadsl/JdbcReadJournal",

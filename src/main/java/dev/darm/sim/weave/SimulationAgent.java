@@ -1,7 +1,9 @@
 package dev.darm.sim.weave;
 
+import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,9 @@ public final class SimulationAgent {
 
     private static final String ALSO = "also=";
 
+    /** The system property of a JVM that only records an AOT cache, which takes no changed class of the JDK. Its run cannot be repeated. */
+    private static final String REHEARSAL = "darm.sim.rehearsal";
+
     private static volatile boolean loaded;
 
     private SimulationAgent() {}
@@ -25,13 +30,28 @@ public final class SimulationAgent {
     public static void premain(@Nullable String arguments, Instrumentation instrumentation)
             throws ReflectiveOperationException {
         Optional<ClassFileTransformer> also = also(arguments == null ? "" : arguments);
-        JdkClasses.install(instrumentation);
         ThreadValues.install(instrumentation);
-        JdkCalls.install(instrumentation);
-        System.setIn(new ConsoleInput(System.in));
-        instrumentation.addTransformer(new Weaver());
+        weave(instrumentation, null);
         also.ifPresent(instrumentation::addTransformer);
         loaded = true;
+    }
+
+    /** Called by the JVM before {@code main} of a {@link WovenJar}. */
+    public static void agentmain(@Nullable String none, Instrumentation instrumentation)
+            throws ReflectiveOperationException, IOException {
+        Path jar = Path.of(System.getProperty("java.class.path"));
+        WovenJar.requireFitting(jar);
+        ThreadValues.install(instrumentation);
+        if (!Boolean.getBoolean(REHEARSAL))
+            weave(instrumentation, jar.getFileName().toString());
+        loaded = true;
+    }
+
+    private static void weave(Instrumentation instrumentation, @Nullable String wovenJar) {
+        JdkClasses.install(instrumentation);
+        JdkCalls.install(instrumentation);
+        System.setIn(new ConsoleInput(System.in));
+        instrumentation.addTransformer(new Weaver(wovenJar));
     }
 
     private static Optional<ClassFileTransformer> also(String arguments) throws ReflectiveOperationException {

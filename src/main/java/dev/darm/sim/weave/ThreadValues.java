@@ -6,7 +6,9 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.instrument.Instrumentation;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Map;
@@ -128,6 +130,19 @@ public final class ThreadValues {
         }
     }
 
+    /** The value of a hidden field of the JDK, in {@code owner} or static. Also in {@code java.lang.invoke}, which allows no lookup {@link #within} it. */
+    static Object hidden(Class<?> type, String name, @Nullable Object owner) {
+        try {
+            Field field = type.getDeclaredField(name);
+            Objects.requireNonNull(trusted, "the agent")
+                    .findVirtual(Field.class, "setAccessible", MethodType.methodType(void.class, boolean.class))
+                    .invokeExact(field, true);
+            return field.get(owner);
+        } catch (Throwable e) {
+            throw new IllegalStateException("this JDK's " + type.getName() + " is made otherwise than known", e);
+        }
+    }
+
     static MethodHandles.Lookup within(Class<?> type) throws IllegalAccessException {
         return MethodHandles.privateLookupIn(type, Objects.requireNonNull(trusted, "the agent"));
     }
@@ -155,7 +170,17 @@ public final class ThreadValues {
                 Thread.class.getModule(),
                 Set.of(),
                 Map.of(),
-                Map.of("java.lang", to, "java.util.concurrent", to, "java.net", to),
+                Map.of(
+                        "java.lang",
+                        to,
+                        "java.lang.invoke",
+                        to,
+                        "jdk.internal.util",
+                        to,
+                        "java.util.concurrent",
+                        to,
+                        "java.net",
+                        to),
                 Set.of(),
                 Map.of());
         trusted = (MethodHandles.Lookup) key.getMethod("lookup").invoke(null);

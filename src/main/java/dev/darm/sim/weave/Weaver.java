@@ -126,6 +126,8 @@ final class Weaver implements ClassFileTransformer {
             "ch/qos/logback/",
             "org/slf4j/");
 
+    private static final List<String> AKKA = List.of("akka/", "scala/");
+
     private static final String CHANCE = "dev/darm/sim/weave/Seam$Maths";
     private static final String IDENTITIES = "dev/darm/sim/weave/Seam$Uuids";
 
@@ -157,6 +159,16 @@ final class Weaver implements ClassFileTransformer {
     }
 
     private final CallTable calls = new CallTable(Seam.STAND_INS);
+    private final @Nullable String wovenJar;
+
+    Weaver() {
+        this(null);
+    }
+
+    /** @param wovenJar the name of the file of a {@link WovenJar}, whose classes are left as they are */
+    Weaver(@Nullable String wovenJar) {
+        this.wovenJar = wovenJar == null ? null : "/" + wovenJar;
+    }
 
     @Override
     public byte @Nullable [] transform(
@@ -166,6 +178,7 @@ final class Weaver implements ClassFileTransformer {
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
         if (loader == null || name == null || Origin.begins(name, LEFT_ALONE) && !name.equals(LOGGER)) return null;
+        if (wovenJar != null && Origin.path(domain).endsWith(wovenJar)) return null;
         ClassLoader outer = Heirs.weaveFor(loader);
         try {
             if (name.equals(LOGGER)) return weave(name, bytes, false);
@@ -204,7 +217,7 @@ final class Weaver implements ClassFileTransformer {
         return pool.mentions(SOUGHT, Instances.NAMES)
                 || Heirs.any(pool)
                 || pool.hasStatics(!application)
-                || application && pool.mentions(CLOCKS, List.of());
+                || application && pool.mentions(CLOCKS, SoughtNames.NONE);
     }
 
     private static byte[] weave(String name, byte[] bytes, boolean application) {
@@ -304,6 +317,7 @@ final class Weaver implements ClassFileTransformer {
 
     private static boolean concerns(CodeElement element, boolean once, boolean numbers, boolean application) {
         return switch (element) {
+            case InvokeInstruction call when isWithinAkka(call) -> false;
             case InvokeInstruction call ->
                 once && (isNewCounter(call) || application && isSeededRandom(call) || isKept(call, application))
                         || instance(call) != null
@@ -320,6 +334,12 @@ final class Weaver implements ClassFileTransformer {
             case FieldInstruction field -> numbers && isWritten(field, application);
             default -> element instanceof LoadConstantInstruction load && isManager(load);
         };
+    }
+
+    /** Most calls are such, and none of them is replaced; but any class may be a task that forks. */
+    private static boolean isWithinAkka(InvokeInstruction call) {
+        return Origin.begins(call.owner().asInternalName(), AKKA)
+                && !call.name().equalsString("fork");
     }
 
     /** The class whose constructor is called in place of a pool's, also by a class that extends it; or null. */
