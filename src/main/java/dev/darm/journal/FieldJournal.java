@@ -105,9 +105,6 @@ abstract class FieldJournal extends AsyncWriteJournal {
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-        return PluginFuture.of(store.read(
-                persistenceId,
-                fields -> ByteBuffer.wrap(fields.getOrDefault(FieldStore.HIGHEST, new byte[Long.BYTES]))
-                        .getLong()));
+        return PluginFuture.of(store.read(persistenceId, FieldStore::highest));
     }
 }

@@ -21,7 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +113,7 @@ final class RedisStore implements Extension, FieldStore {
     /** Of a snapshot the node notes on its own disk how far the hash has come. */
     @Override
     public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
-        Function<Set<String>, List<String>> none = fields -> {
+        Function<Map<String, byte[]>, List<String>> none = fields -> {
             if (!snapshot && FieldStore.isTaken(fields, added)) throw FieldStore.secondWriter(id);
             return List.of();
         };
@@ -123,14 +122,14 @@ final class RedisStore implements Extension, FieldStore {
 
     @Override
     public CompletionStage<Void> remove(String id, Predicate<String> gone) {
-        return change(id, fields -> fields.stream().filter(gone).toList(), Map.of(), false);
+        return change(id, fields -> fields.keySet().stream().filter(gone).toList(), Map.of(), false);
     }
 
     private CompletionStage<Void> change(
-            String id, Function<Set<String>, List<String>> gone, Map<String, byte[]> added, boolean marked) {
+            String id, Function<Map<String, byte[]>, List<String>> gone, Map<String, byte[]> added, boolean marked) {
         return inTurn(() -> {
                     Contents before = copy(id);
-                    List<String> going = gone.apply(before.fields().keySet());
+                    List<String> going = gone.apply(before.fields());
                     Stamp after = new Stamp(before.stamp().version() + 1, process);
                     if (!server.change(key(id), before.stamp(), after, going, added)) {
                         restore(id, before);

@@ -1,7 +1,7 @@
 package dev.darm.world;
 
+import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -26,9 +26,21 @@ public interface FieldStore {
     /** Takes out the fields whose names are {@code gone}. */
     CompletionStage<Void> remove(String id, Predicate<String> gone);
 
-    /** Whether one of the {@code events} is among the fields that are {@code there}. */
-    static boolean isTaken(Set<String> there, Map<String, byte[]> events) {
-        return events.keySet().stream().anyMatch(name -> !name.equals(HIGHEST) && there.contains(name));
+    /**
+     * Whether the number of the first of the {@code events} was given out before, also where that event is deleted.
+     *
+     * @param there the fields of the actor
+     * @param events with numbers in a row, and {@link #HIGHEST}: that of the last, in eight bytes
+     */
+    static boolean isTaken(Map<String, byte[]> there, Map<String, byte[]> events) {
+        return highest(events) - (events.size() - 1) < highest(there);
+    }
+
+    /** The highest number that an event of the actor with these {@code fields} has had; 0 before the first. */
+    static long highest(Map<String, byte[]> fields) {
+        return fields.get(HIGHEST) instanceof byte[] number
+                ? ByteBuffer.wrap(number).getLong()
+                : 0;
     }
 
     static IllegalStateException secondWriter(String id) {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An actor that persists in a real Redis, while that is killed, flushed, full, or evicts. */
 @Tag("process")
@@ -100,17 +102,19 @@ class RedisJournalIT {
         await().atMost(PATIENCE).until(() -> redis.ask("dbsize").equals("1"));
     }
 
-    @Test
-    void aSecondActorWithThatIdDoesNotOverwriteWhatWasAcknowledged() {
+    /** Of twenty the first are deleted. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void aSecondActorWithThatIdDoesNotOverwriteWhatWasAcknowledged(int words) {
         ActorRef<Counter.Command> second = node.spawn(Counter.inRedis("counter"));
         second.tell(new Counter.Ask(replies.ref()));
         acknowledged();
-        store(1);
+        store(words);
 
         second.tell(new Counter.Tell(List.of("another"), replies.ref()));
 
         replies.expectTerminated(second, PATIENCE);
-        assertThat(afterRestart("one")).containsExactly("word 0");
+        assertThat(afterRestart("one")).isEqualTo(told);
     }
 
     @Test

@@ -93,7 +93,7 @@ public final class SharedDatabase {
         @Override
         public CompletionStage<Void> put(String id, Map<String, byte[]> added, boolean snapshot) {
             return request(id, fields -> {
-                        if (!snapshot && FieldStore.isTaken(fields.keySet(), added)) return true;
+                        if (!snapshot && FieldStore.isTaken(fields, added)) return true;
                         fields.putAll(added);
                         for (String name : added.keySet())
                             if (!snapshot && !name.equals(HIGHEST)) order.add(new Place(id, fields, name));
