@@ -184,6 +184,32 @@ class AgendaTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"#+TODO: PLAN | DROPPED", "#+seq_todo: PLAN(p!) DROPPED(d@/!)"})
+    void aFileOfOrgSaysWhichOfItsTasksAreOpenAndAnArchivedOneIsNot(String declared) throws IOException {
+        try (AgentWithNotes org = new AgentWithNotes(Optional.empty())) {
+            org.learn("porch.org", declared + """
+
+                    * PLAN [#A] Glaze the porch
+                    SCHEDULED: <2027-02-09 Tue>
+                    * DROPPED Hire the crane
+                    SCHEDULED: <2027-02-09 Tue>
+                    * WAIT Paint the gate
+                    * Old plans :house:ARCHIVE:
+                    ** TODO Dig a pond
+                    """);
+
+            assertThat(items(org.ask("What is left to do?")))
+                    .hasSize(2)
+                    .anyMatch(item -> item.contains("Glaze the porch"))
+                    .anyMatch(item -> item.contains("Paint the gate"));
+            assertThat(items(org.ask("What is on 9 February 2027?")))
+                    .singleElement()
+                    .asString()
+                    .contains("porch");
+        }
+    }
+
     @Test
     void aTickOrAChangeUnderAnotherHeadingIsOfAnotherThingAndAnArchiveHasNone() throws IOException {
         try (AgentWithNotes diary = new AgentWithNotes(Optional.empty())) {

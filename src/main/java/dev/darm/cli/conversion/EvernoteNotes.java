@@ -5,11 +5,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -22,6 +29,8 @@ final class EvernoteNotes {
 
     /** Characters of one element: the largest attachment in Base64, with its line ends and a little more. */
     private static final int LONGEST = Attachment.LARGEST / 2 * 3;
+
+    private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
 
     private final XMLStreamReader xml;
     private final TextSink out;
@@ -54,7 +63,8 @@ final class EvernoteNotes {
                 case "task" ->
                     tasks.add(MarkdownText.task(
                             fields.getOrDefault("taskStatus", "").equals("completed"),
-                            fields.getOrDefault("title", "")));
+                            fields.getOrDefault("title", ""),
+                            due(fields)));
                 case "resource" -> attach(fields, attachments);
                 default -> note.put(name, fields.getOrDefault(name, ""));
             }
@@ -72,6 +82,18 @@ final class EvernoteNotes {
         if (text.isEmpty() && !attachments.hasDocuments()) text = MarkdownText.paragraphs(title);
         if (!text.isEmpty()) out.markdown("#" + own, front, text);
         attachments.pass("#" + own, out);
+    }
+
+    /** The export has the moment in UTC, and beside it the zone in which it was set. */
+    private static Optional<LocalDate> due(Map<String, String> task) {
+        try {
+            OffsetDateTime moment = OffsetDateTime.parse(task.getOrDefault("dueDate", ""), MOMENT);
+            String zone = task.getOrDefault("timeZone", "");
+            boolean known = ZoneId.getAvailableZoneIds().contains(zone);
+            return Optional.of(LocalDate.ofInstant(moment.toInstant(), known ? ZoneId.of(zone) : moment.getOffset()));
+        } catch (DateTimeParseException none) {
+            return Optional.empty();
+        }
     }
 
     private static void attach(Map<String, String> resource, Attachments attachments) {

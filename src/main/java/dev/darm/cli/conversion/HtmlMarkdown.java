@@ -90,6 +90,7 @@ final class HtmlMarkdown {
             "script, style, noscript, template, nav, iframe, object, svg, button, select, input,"
                     + " textarea, head, [hidden], [aria-hidden=true], [style*=display:none], [style*='display: none'],"
                     + " [role=navigation], [role=search], a.headerlink, a.anchor, .mw-editsection, sup.reference, ol.references > li:has(cite), .mw-cite-backlink,"
+                    + " a[role=doc-backlink], a.footnote-back, a.footnote-backref, a.reversefootnote,"
                     + " div.navheader, div.navfooter, div.toctree-wrapper, #toc, .toc, [role=doc-toc],"
                     + " table.index-cp, table.index-vr, table.index-fn";
 

@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -45,7 +49,7 @@ final class JoplinNotes {
     private static boolean note(String name, String item, TextSink out) throws IOException, NotConverted {
         int text = item.indexOf('\n');
         int end = item.lastIndexOf("\n\n");
-        if (end <= text) return false;
+        if (text < 0 || end < text) return false;
         Map<String, String> properties = new HashMap<>();
         item.substring(end)
                 .lines()
@@ -58,6 +62,7 @@ final class JoplinNotes {
         String body = item.substring(text, end).strip();
         if (HTML.equals(properties.get("markup_language")))
             body = HtmlMarkdown.of(Jsoup.parse(body).body());
+        if (isSet(properties, "is_todo")) body = (task(item.substring(0, text), properties) + "\n\n" + body).strip();
         if (body.isBlank()) return false;
         String written = properties.getOrDefault("user_created_time", properties.getOrDefault("created_time", ""));
         out.markdown(
@@ -65,6 +70,15 @@ final class JoplinNotes {
                 FrontMatter.title(item.substring(0, text)).dated(written),
                 body);
         return true;
+    }
+
+    /** The export does not say in which zone its alarm was set, so that is of the day in UTC. */
+    private static String task(String title, Map<String, String> properties) {
+        String alarm = properties.getOrDefault("todo_due", "");
+        Optional<LocalDate> due = Optional.of(alarm)
+                .filter(millis -> millis.matches("\\d{12,13}"))
+                .map(millis -> LocalDate.ofInstant(Instant.ofEpochMilli(Long.parseLong(millis)), ZoneOffset.UTC));
+        return MarkdownText.task(isSet(properties, "todo_completed"), title, due);
     }
 
     private static boolean isSet(Map<String, String> properties, String name) {

@@ -2,16 +2,16 @@ package dev.darm.cli.conversion;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The file in which a Kindle keeps what its reader has marked and noted, as Markdown: each book with its passages. */
+/** The file in which a Kindle keeps what its reader has marked and noted, as Markdown: each book with its passages; and a second text with the reader's own notes, each under its day. */
 final class KindleClippings {
 
     /** A book, where and when, an empty line, the text, and a rule. */
@@ -20,6 +20,10 @@ final class KindleClippings {
 
     private static final Pattern RULE = Pattern.compile("(?m)^={10}\\r?$");
     private static final Pattern NOTE = Pattern.compile("(?iU)- [^|]*?(?:\\b(?:not[ae]|notiz)\\b|\u7B14\u8BB0).*");
+
+    /** "March 2, 2026", "2. März 2026" or "2 de marzo de 2026". */
+    private static final Pattern DAY =
+            Pattern.compile("\\b(?:\\d\\d?\\.? (?:de )?\\p{L}{3,10} (?:de )?|\\p{L}{3,10} \\d\\d?, )\\d{4}\\b");
 
     private KindleClippings() {}
 
@@ -35,8 +39,22 @@ final class KindleClippings {
                         || FIRST.matcher(clippings[1].stripLeading()).lookingAt());
     }
 
+    /** @param day as the Kindle has written it, where this is a note of the reader's own; else empty */
+    private record Clipping(String text, boolean own, String day) {
+
+        /** A Kindle adds a passage anew when it is drawn out, and a note when more is typed. */
+        boolean isPartOf(Clipping next) {
+            return own == next.own && next.text.contains(text);
+        }
+
+        String markdown() {
+            return (day.isEmpty() ? "" : "## " + day + "\n\n")
+                    + MarkdownText.paragraphs(own ? "My note: " + text : text);
+        }
+    }
+
     static void read(Path file, TextSink out) throws IOException, NotConverted {
-        Map<String, Set<String>> books = new LinkedHashMap<>();
+        Map<String, List<Clipping>> books = new LinkedHashMap<>();
         for (String clipping : RULE.split(PlainFile.read(file), -1)) {
             List<String> lines = clipping.strip().lines().toList();
             // a bookmark has no text
@@ -44,15 +62,30 @@ final class KindleClippings {
             String text = String.join("\n", lines.subList(2, lines.size())).strip();
             // what a Kindle writes where the publisher allows no more
             if (text.startsWith("<") && text.endsWith(">")) continue;
-            books.computeIfAbsent(MarkdownText.cell(lines.getFirst()), _ -> new LinkedHashSet<>())
-                    .add(MarkdownText.paragraphs(NOTE.matcher(lines.get(1)).matches() ? "My note: " + text : text));
+            boolean own = NOTE.matcher(lines.get(1)).matches();
+            Matcher day = DAY.matcher(lines.get(1));
+            Clipping read = new Clipping(text, own, own && day.find() ? day.group() : "");
+            List<Clipping> book = books.computeIfAbsent(MarkdownText.cell(lines.getFirst()), _ -> new ArrayList<>());
+            if (!book.isEmpty() && book.getLast().isPartOf(read)) book.removeLast();
+            book.add(read);
         }
         if (books.isEmpty()) throw NotConverted.empty();
-        out.markdown(
-                "",
-                FrontMatter.NONE,
-                books.entrySet().stream()
-                        .map(book -> "# " + book.getKey() + "\n\n" + String.join("\n\n", book.getValue()))
-                        .collect(Collectors.joining("\n\n")));
+        // apart, for the first date of a text would pass for that of all which has none
+        write("", books, clipping -> clipping.day().isEmpty(), out);
+        write("#My notes", books, clipping -> !clipping.day().isEmpty(), out);
+    }
+
+    private static void write(String name, Map<String, List<Clipping>> books, Predicate<Clipping> wanted, TextSink out)
+            throws IOException, NotConverted {
+        List<String> parts = new ArrayList<>();
+        books.forEach((book, all) -> {
+            List<String> texts = all.stream()
+                    .filter(wanted)
+                    .map(Clipping::markdown)
+                    .distinct()
+                    .toList();
+            if (!texts.isEmpty()) parts.add("# " + book + "\n\n" + String.join("\n\n", texts));
+        });
+        if (!parts.isEmpty()) out.markdown(name, FrontMatter.NONE, String.join("\n\n", parts));
     }
 }

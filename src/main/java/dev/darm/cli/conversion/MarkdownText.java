@@ -1,7 +1,9 @@
 package dev.darm.cli.conversion;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,6 +77,10 @@ final class MarkdownText {
     /** The item of a task, whose {@code text} is plain. */
     static String task(boolean done, String text) {
         return (done ? "- Done: " : "- [ ] ") + cell(text);
+    }
+
+    static String task(boolean done, String text, Optional<LocalDate> due) {
+        return task(done, text + due.map(day -> " (due on " + day + ")").orElse(""));
     }
 
     /** Plain text as somebody typed it into a field: each line is a paragraph, or an item where it begins as one. */

@@ -26,6 +26,14 @@ final class CsvRecords {
         long filled() {
             return cells.stream().filter(cell -> !cell.isEmpty()).count();
         }
+
+        int lastLine() {
+            return line
+                    + cells.stream()
+                            .mapToInt(cell ->
+                                    (int) cell.chars().filter(c -> c == '\n').count())
+                            .sum();
+        }
     }
 
     /** @param broken from where on nothing could be read */
@@ -57,9 +65,24 @@ final class CsvRecords {
                     rows.get(at).line(), String.join(" ", rows.get(at).cells())));
         List<String> head =
                 TableLines.namesColumns(rows.get(at).cells()) ? rows.get(at++).cells() : List.of();
-        for (Row row : rows.subList(at, rows.size())) values.add(record(head, row));
+        for (; at < rows.size(); at++)
+            if (!head.isEmpty() && headsAnotherTable(rows, at, head))
+                head = rows.get(at).cells();
+            else values.add(record(head, rows.get(at)));
         PassagesRead read = RecordPassages.of(uri, values);
         return Optional.of(read.badLines().isEmpty() ? read.and(all.broken()) : read);
+    }
+
+    /** Whether the row at {@code at} stands behind an empty line, fills other columns than {@code head} with names, and has amounts right below it: reports have several tables in one file. */
+    private static boolean headsAnotherTable(List<Row> rows, int at, List<String> head) {
+        Row row = rows.get(at);
+        return at + 1 < rows.size()
+                && row.line() > rows.get(at - 1).lastLine() + 1
+                && row.filled() > 1
+                && row.filled() == rows.get(at + 1).filled()
+                && TableLines.namesColumns(row.cells())
+                && !TableLines.namesColumns(rows.get(at + 1).cells())
+                && row.filled() != new Row(0, head).filled();
     }
 
     private static Value record(List<String> head, Row row) {

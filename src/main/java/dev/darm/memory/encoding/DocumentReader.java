@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads bytes as a document: Markdown ({@code .md}, {@code .mdx}, {@code .markdown} and the like), AsciiDoc ({@code .adoc}, {@code .asciidoc}),
- * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, {@code .mw}, {@code .wikitext}, or {@code .txt} with its marks), that of Jira, Confluence and Redmine ({@code .textile}, {@code .confluence}, {@code .jira}, or {@code .txt} with its headings), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
+ * reStructuredText ({@code .rst}, or {@code .txt} with its directives), Org ({@code .org}), MediaWiki's text ({@code .wiki}, {@code .mediawiki}, {@code .mw}, {@code .wikitext}, or {@code .txt} with its marks), that of Jira, Confluence and Redmine ({@code .textile}, {@code .confluence}, {@code .jira}, or {@code .txt} with its headings), that of TWiki and Foswiki ({@code .twiki}, or {@code .txt} with its marks), LaTeX ({@code .tex}), records ({@code .csv}, {@code .tsv}, {@code .yaml}, {@code .yml}), JSON lines ({@code .jsonl}, {@code .ndjson}, or a
  * first line that is a fact in JSON), JSON ({@code .json}, or whatever is JSON from its first character to its last), an exported chat, and
  * anything else as plain text. Line numbers are those of the source, from 1.
  *
@@ -137,7 +137,7 @@ public final class DocumentReader {
                 ? written
                 : written.stream().map(HiddenCharacters::without).toList();
         return switch (found) {
-            case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, LATEX -> {
+            case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, TWIKI, LATEX -> {
                 List<String> markdown = Signatures.stated(found.asMarkdown(MergeMarks.without(lines)));
                 NoteDate stated = new NoteDate(
                         found == Format.ASCIIDOC ? HeadFields.dayOfAsciiDoc(lines) : Optional.empty(), false);
@@ -210,6 +210,7 @@ public final class DocumentReader {
                         .flatMap(passage -> TableRemarks.beside(passage).stream())
                         .map(OuterItems::withNamesThatHead)
                         .map(LooseItems::withDefinitions)
+                        .flatMap(passage -> DividedList.whole(passage).stream())
                         .map(HeadedList::whole)
                         .flatMap(List::stream)
                         .map(InnerPoints::of)
@@ -307,6 +308,7 @@ public final class DocumentReader {
         ORG,
         WIKI,
         JIRA,
+        TWIKI,
         LATEX,
         CSV,
         YAML,
@@ -321,6 +323,7 @@ public final class DocumentReader {
                 case ORG -> OrgMode.asMarkdown(lines);
                 case WIKI -> WikiText.asMarkdown(lines);
                 case JIRA -> JiraText.asMarkdown(lines);
+                case TWIKI -> JiraText.asMarkdown(TWikiText.asJira(lines));
                 case LATEX -> Latex.asMarkdown(lines);
                 case MARKDOWN, RESTRUCTURED_TEXT, CSV, YAML, JSON_LINES, JSON, TEXT -> lines;
             };
@@ -332,6 +335,7 @@ public final class DocumentReader {
             if (name.matches(".*\\.(?:adoc|asciidoc)")) return ASCIIDOC;
             if (name.endsWith(".rst")) return RESTRUCTURED_TEXT;
             if (name.endsWith(".org") && OrgMode.is(lines)) return ORG;
+            if (name.endsWith(".twiki") || name.endsWith(".txt") && TWikiText.is(lines)) return TWIKI;
             if (name.matches(".*\\.(?:textile|confluence|jira)")
                     || name.matches(".*\\.(?:txt|wiki)") && JiraText.is(lines) && !ChatPassages.is(lines)) return JIRA;
             if (name.matches(".*\\.(?:wiki|mediawiki|mw|wikitext)")) return WIKI;

@@ -30,6 +30,11 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern YEAR_LAST =
             Pattern.compile("(?<![\\dv]|\\d[-_.])(\\d\\d)([-_.])(\\d\\d)\\2(\\d{4})(?![-_.]?\\d)");
 
+    /** A figure behind one letter or two is a version or a quarter, and letters behind a figure may be the "st" of "1st". */
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[-_.]|(?<=\\p{L}{3})(?=\\d)|(?<=\\d)(?=\\p{L}{3})");
+
+    private static final Pattern YEAR_FIRST = Pattern.compile("(?<!\\d)(\\d{4}) (\\p{L}{3,10} \\d\\d?)(?!\\d)");
+
     /** The months in English, German, French and Spanish, January first. */
     static final List<Set<String>> MONTHS = List.of(
             Set.of("january", "jan", "januar", "janvier", "enero"),
@@ -195,7 +200,12 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** The date in the name of a file. */
     static Optional<LocalDate> named(String uri) {
         String name = uri.substring(uri.lastIndexOf('/') + 1);
-        return in(name).or(() -> yearLast(name));
+        return in(name).or(() -> yearLast(name)).or(() -> inWords(asWords(name)));
+    }
+
+    /** The {@code name} of a file as it would be written in a sentence: "Minutes2026March31.txt" as "Minutes March 31 2026 txt". */
+    private static String asWords(String name) {
+        return YEAR_FIRST.matcher(BETWEEN_WORDS.matcher(name).replaceAll(" ")).replaceAll("$2 $1");
     }
 
     /** The one date in {@code name} that ends with its year. With points the day comes first; otherwise it must be plain which number is the month. */

@@ -1,7 +1,9 @@
 package dev.darm.memory.encoding;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,6 +51,9 @@ record NoteFacts(
     private static final Pattern STAMP =
             Pattern.compile("[Dd]ate: \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\S*+\\s*+");
     private static final int LONGEST_FIELD = 1000;
+
+    /** Seconds or milliseconds, as Dendron writes them, from 2001 to 2033: with a 2 in front the figures would rather be a date and an hour. */
+    private static final Pattern UNIX_TIME = Pattern.compile("1\\d{9}(?:\\d{3})?");
 
     /** To another note, by the words that it shows. */
     private static final Pattern LINK = Pattern.compile("\\[\\[(?:[^\\[\\]|]{1,200}\\|)?([^\\[\\]|]{1,200})]]");
@@ -240,8 +245,11 @@ record NoteFacts(
         return !machine && "[{|>&*!".indexOf(value.charAt(0)) < 0;
     }
 
-    /** The day that {@code value} begins with, as {@code 2026-03-04}. */
+    /** The day that {@code value} begins with, as {@code 2026-03-04}; or, in UTC, that of a {@link #UNIX_TIME}. */
     private static Optional<LocalDate> day(String value) {
+        if (UNIX_TIME.matcher(value).matches())
+            return Optional.of(
+                    LocalDate.ofInstant(Instant.ofEpochSecond(Long.parseLong(value.substring(0, 10))), ZoneOffset.UTC));
         if (value.length() < 10) return Optional.empty();
         try {
             return Optional.of(LocalDate.parse(value.substring(0, 10)));

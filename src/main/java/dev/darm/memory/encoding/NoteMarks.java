@@ -133,6 +133,7 @@ final class NoteMarks {
         if (line.length() > LONGEST) return line;
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches() || OF_EXCALIDRAW.matcher(text).matches()) return "";
+        text = FlashCards.plain(text);
         if (EMPTY_FIELD.matcher(text).matches()) text = text.stripTrailing() + " (empty)";
         if (text.contains("[ ]")) text = EMPTY_BOX.matcher(text).replaceFirst("$1 " + WORDLESS);
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);

@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import dev.darm.memory.encoding.OrgStates.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -8,15 +9,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The notes of Emacs's Org mode as Markdown, line by line, so that numbers hold: headlines, tasks, lists, tables, code and links. Comments, and the drawers and properties that Emacs keeps for itself, are left out. */
+/** The notes of Emacs's Org mode as Markdown, line by line, so that numbers hold: headlines, tasks, lists, tables, code and links. Comments, what is archived, and the drawers and properties that Emacs keeps for itself, are left out. */
 final class OrgMode {
 
     /** A longer line is taken as it is. */
     private static final int LONGEST_LINE = 5000;
 
     private static final int DEEPEST_HEADING = 6;
-    private static final Pattern HEADLINE = Pattern.compile(
-            "(\\*++) ++(?:(TO[D]O|NEXT|DOING|WAITING|DONE|CANCELL?ED) ++)?(?:\\[#\\w] ++)?(.*?)(?:\\s:[\\w@#%:]+:)?");
+    private static final Pattern HEADLINE = Pattern.compile("(\\*++) ++(.*?)(\\s:[\\w@#%:]+:)?");
+    private static final Pattern PRIORITY = Pattern.compile("^\\[#\\w] ++");
     private static final Pattern KEYWORD = Pattern.compile("#\\+(\\w+):?\\s*+(.*)");
     private static final Pattern DRAWER = Pattern.compile(":[\\w-]+:");
     private static final Pattern OWN_DRAWER =
@@ -38,6 +39,7 @@ final class OrgMode {
             Pattern.compile("(?<![^\\s('\"{-])([~=/+])(?![\\s~=+])(.{1,300}?)(?<=\\S)\\1(?![^\\s.,;:!?'\")}-])");
 
     private final List<String> lines;
+    private final OrgStates states;
     private final List<String> plain = new ArrayList<>();
 
     /** How far in the open list stands; -1 where none is open. */
@@ -48,6 +50,7 @@ final class OrgMode {
 
     private OrgMode(List<String> lines) {
         this.lines = lines;
+        this.states = new OrgStates(lines);
     }
 
     /** Whether a text has a headline or a keyword: {@code example.org} may be any note. */
@@ -108,24 +111,35 @@ final class OrgMode {
     private void headline(int at, Matcher headline) {
         listed = -1;
         int stars = headline.group(1).length();
-        String state = headline.group(2) == null ? "" : headline.group(2);
-        String name = inline(headline.group(3).strip());
+        String[] words = headline.group(2).split(" +", 2);
+        State state = words.length == 2 ? states.of(words[0]).orElse(null) : null;
+        String name = inline(PRIORITY.matcher(state == null ? headline.group(2) : words[1])
+                .replaceFirst("")
+                .strip());
         StringBuilder title = new StringBuilder(name);
         int next = at + 1;
         if (next < lines.size() && PLANNING.matcher(lines.get(next).strip()).lookingAt())
             PLANNING.matcher(lines.get(next++))
                     .results()
+                    // it is no longer planned for that day
+                    .filter(day -> state != State.ENDED || day.group(1).equals("CLOSED"))
                     .forEach(day ->
                             title.append(" (%s %s)".formatted(day.group(1).toLowerCase(Locale.ROOT), day.group(2))));
         int end = BlockMarks.behindBlank(lines, next);
         while (end < lines.size() && isSilentDrawer(end)) end = BlockMarks.behindBlank(lines, endOf(end, ":end:") + 1);
-        if (state.startsWith("CANCEL") || (title + " ").startsWith("COMMENT ")) {
+        boolean archived = headline.group(3) != null && headline.group(3).contains(":ARCHIVE:");
+        if (state == State.CANCELLED || archived || (title + " ").startsWith("COMMENT ")) {
             while (end < lines.size() && stars(lines.get(end)) > stars) end++;
             leaveOut(end - 1);
             return;
         }
         boolean alone = end == lines.size() || stars(lines.get(end)) <= stars;
-        String open = state.isEmpty() ? "" : state.equals("DONE") ? "Done: " : "To do: ";
+        String open = switch (state) {
+            case OPEN -> "To do: ";
+            case DONE -> "Done: ";
+            case ENDED -> words[0].charAt(0) + words[0].substring(1).toLowerCase(Locale.ROOT) + ": ";
+            case null, default -> "";
+        };
         // an item with the marks of a heading ends the one before it
         String marks = alone && stars > innermost ? "" : "#".repeat(Math.min(DEEPEST_HEADING, stars + 1)) + " ";
         if (!alone) innermost = stars;

@@ -258,6 +258,43 @@ class EverydayFormatsTest {
                 .isEqualTo("# Oars (Holm)\n\nRow as one.\n\nRest as one.\n\n# Tides (Falk)\n\nMy note: Read it again.");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Note;  Added on Monday, March 2, 2026 8:12:00 PM;     March 2, 2026
+            Note;  Added on Monday, 2 March 2026 20:12:00;        2 March 2026
+            Notiz; Hinzugefügt am Montag, 2. März 2026 20:12:00;  2. März 2026
+            """)
+    void aPassageThatWasDrawnOutOnAKindleIsThereOnceAndANoteHasItsDay(String note, String added, String day)
+            throws Exception {
+        String clipping = "Bees (Holm)\r\n- Your %s on page 3 | " + added + "\r\n\r\n%s\r\n==========\r\n";
+        Path file = Files.writeString(
+                folder.resolve("My Clippings.txt"),
+                clipping.formatted("Highlight", "A queen lays 2000")
+                        + clipping.formatted("Highlight", "A queen lays 2000 eggs a day.")
+                        + clipping.formatted(note, "The vet comes")
+                        + clipping.formatted(note, "The vet comes tomorrow."));
+
+        List<ConvertedText> texts = SampleFiles.texts(file, format(file), ConversionLimits.DEFAULT);
+
+        assertThat(texts)
+                .containsExactly(
+                        new ConvertedText("", true, "# Bees (Holm)\n\nA queen lays 2000 eggs a day."),
+                        new ConvertedText(
+                                "#My notes",
+                                true,
+                                "# Bees (Holm)\n\n## " + day + "\n\nMy note: The vet comes tomorrow."));
+        assertThat(claims(texts.getLast().text())).singleElement().asString().contains("2026-03-03");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2027-01-13", "America/Chicago, 2027-01-12", "Nowhere/Town, 2027-01-13"})
+    void aTaskOfEvernoteIsDueOnTheDayOfItsOwnZone(String zone, String day) throws Exception {
+        assertThat(text("a.enex", """
+                        <en-export><note><title>Van</title><task><title>Change the tyres</title>
+                        <dueDate>20270113T055959Z</dueDate><timeZone>%s</timeZone></task></note></en-export>
+                        """.formatted(zone))).endsWith("- [ ] Change the tyres (due on " + day + ")");
+    }
+
     @Test
     void eachNoteOfEvernoteIsATextWithItsTasksAndFiles() throws Exception {
         String note =
@@ -287,6 +324,14 @@ class EverydayFormatsTest {
         assertThat(SampleFiles.pieces(export, format(export), ConversionLimits.DEFAULT, Attachment.class))
                 .extracting(Attachment::name)
                 .containsExactly("#Boat#attachments/bill.pdf");
+    }
+
+    @Test
+    void theWayBackFromAFootnoteIsNoPartOfIt() throws Exception {
+        assertThat(text(
+                        "a.html",
+                        "<p>Ada built it.<a href='#fnref1' class='footnote-back' role='doc-backlink'>\u21A9</a></p>"))
+                .isEqualTo("Ada built it.");
     }
 
     @Test

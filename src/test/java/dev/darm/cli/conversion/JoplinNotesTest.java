@@ -61,6 +61,17 @@ class JoplinNotesTest {
     }
 
     @Test
+    void aToDoIsATaskAlsoWhereItHasOnlyATitle() throws Exception {
+        assertThat(
+                        read(
+                                "Buy flour\n\nis_todo: 1\ntodo_due: 1799755200000\ntodo_completed: 0\ntype_: 1",
+                                "Clean the oven\n\nIt takes soda.\n\nis_todo: 1\ntodo_due: 0\ntodo_completed: 1767225600000\ntype_: 1"))
+                .satisfiesExactly(
+                        open -> assertThat(open.text()).endsWith("\n- [ ] Buy flour (due on 2027-01-12)"),
+                        done -> assertThat(done.text()).endsWith("\n- Done: Clean the oven\n\nIt takes soda."));
+    }
+
+    @Test
     void whatLiesInTheTrashOrLostAConflictIsNotLearned() {
         assertThatThrownBy(() -> read(
                         "Old\n\nThe oven is broken.\n\ndeleted_time: 1767225600000\ntype_: 1",

@@ -1,0 +1,134 @@
+package dev.darm.memory.encoding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lists within lists, topics of TWiki, statutes, reports with two tables, and files that are named by their day. */
+class OutlinesAndSectionsTest {
+
+    @Test
+    void anItemWithItemsOfItsOwnStaysInItsList() {
+        assertThat(ReadClaims.placed("club.md", """
+                        # Club
+
+                        You can ask for a key in these ways:
+                        - writing to the warden
+                          - please give your address
+                        - asking the board
+                        """))
+                .containsExactly(
+                        "3 [Club] You can ask for a key in these ways: writing to the warden; asking the board",
+                        "5 [Club \u203A writing to the warden] Club / writing to the warden: please give your address");
+    }
+
+    @Test
+    void soItDoesBelowAHeading() {
+        assertThat(ReadClaims.texts("shed.md", "# Shed\n\n- Spade\n- Saw\n  - Fretsaw\n  - Hacksaw\n- Hoe\n"))
+                .containsExactly("Shed: Spade; Saw; Hoe", "Shed / Saw: Fretsaw; Hacksaw");
+    }
+
+    @Test
+    void aTopicOfTWikiHasHeadingsRowsAndNoMarks() {
+        List<String> claims = ReadClaims.placed("GardenMeeting.txt", """
+                %META:TOPICINFO{author="AdaB" format="1.1" version="1.5"}%
+                ---+!! Garden
+                %TOC%
+                ---++ Watering
+                   * !MaxK opens the valve with =tap %BED%= at six.
+                   * The [[http://example.org/rota][rota]] hangs in the %RED%shed%ENDCOLOR%.
+
+                ---++ Harvest
+
+                | *Crop* | *Crates* |
+                | Beans | 12 |
+                <verbatim>
+                ---+ no heading
+                </verbatim>
+                The crates are blue.
+                """);
+
+        assertThat(claims)
+                .containsExactly(
+                        "5 [Garden \u203A Watering] MaxK opens the valve with `tap %BED%` at six.",
+                        "6 [Garden \u203A Watering] The rota hangs in the shed.",
+                        "11 [Garden \u203A Harvest] Garden / Harvest: Crop: Beans; Crates: 12",
+                        "12 [Garden \u203A Harvest] Garden / Harvest: ---+ no heading",
+                        "15 [Garden \u203A Harvest] The crates are blue.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-----+------", "---+--- | a", "--- a/kiln.txt", "---+++---"})
+    void aRuleIsNoHeadingOfTWiki(String line) {
+        assertThat(TWikiText.is(List.of(line))).isFalse();
+    }
+
+    @Test
+    void aSectionOfStatutesHeadsItsParagraphsWhoseNumbersAreNoClaims() {
+        assertThat(ReadClaims.placed("rules.txt", """
+                        \u00A7 5 Membership
+
+                        (1)
+                        Anybody may become a member
+
+                        \u00A7 6 Fees
+                        (1) The fee is 12 euros a year.
+
+                        \u00A7 7 BGB holds also for guests
+                        who stay a night.
+                        """))
+                .satisfiesExactly(
+                        claim -> assertThat(claim)
+                                .contains("\u00A7 5 Membership]")
+                                .endsWith("Anybody may become a member"),
+                        claim -> assertThat(claim).contains("\u00A7 6 Fees]").endsWith("12 euros a year."),
+                        claim -> assertThat(claim).endsWith("BGB holds also for guests who stay a night."));
+    }
+
+    @Test
+    void aSecondTableOfAReportHasItsOwnHead() {
+        assertThat(ReadClaims.texts(
+                        "visits.csv", "Page,Views,Exits\n/home,200,12\n/shop,150,9\n\nDay,Views\nMonday,637\n"))
+                .hasSize(3)
+                .last()
+                .asString()
+                .contains("Day: Monday; Views: 637");
+    }
+
+    @Test
+    void aRowBehindAnEmptyLineIsNoHead() {
+        assertThat(ReadClaims.texts("beds.csv", "Bed,Crop,Crates\nNorth,Beans,12\n\nSouth,Leeks,none\nWest,Kale,3\n"))
+                .hasSize(3)
+                .allMatch(claim -> claim.contains("Crop: "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "minutes-31-March-2014.txt",
+                "minutes_Mar_31st_2014.md",
+                "Minutes-2014-March-31.txt",
+                "a/Minutes2014March31.txt",
+                "31. M\u00E4rz 2014.md"
+            })
+    void aFileIsDatedByANameWithTheMonthInWords(String name) {
+        assertThat(NoteDate.named(name)).hasValue(LocalDate.of(2014, 3, 31));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "party-on-31-March-2014.md",
+                "plan-v2-March-2014.md",
+                "Q1-March-2014.md",
+                "March-2014.md",
+                "31-June-2014.md"
+            })
+    void butNotByTheDayOfSomethingElseOrAMonthAlone(String name) {
+        assertThat(NoteDate.named(name)).isEmpty();
+    }
+}
