@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Three nodes of a plain Akka cluster: a virtual minute in a new JVM with one and with both compilers, ten minutes in a warm JVM,
-# and the same as three ordinary actor systems.
+# nodes that do nothing, and the first minute as three ordinary actor systems.
 . "$(dirname "$0")/lib.sh"
 heap=${HEAP:-1g}
 for compilers in one both; do
@@ -9,5 +9,7 @@ for compilers in one both; do
   simulated SimClusterBench minute
   export DARM_BENCH_RUNS=1
   simulated SimClusterBench warm
+  simulated SimClusterBench bare
+  simulated SimClusterBench bare-warm
 done
 bench SimClusterBench real

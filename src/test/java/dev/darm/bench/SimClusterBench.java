@@ -19,7 +19,8 @@ import java.util.List;
 /**
  * Runs three nodes of an Akka cluster that have nothing of DARM: each adds a word a second to a set in Distributed Data.
  * {@code minute} is one virtual minute in a new JVM, {@code warm} ten minutes over and over, {@code real} a minute of three
- * ordinary actor systems on this machine.
+ * ordinary actor systems on this machine. {@code bare} is the floor below DARM's own scenarios: as many nodes for as long, in
+ * which Akka's cluster, receptionist and Distributed Data run and nothing else does.
  */
 final class SimClusterBench {
 
@@ -60,7 +61,16 @@ final class SimClusterBench {
                 runReally();
                 print("a minute of three ordinary actor systems", from);
             }
-            default -> throw new IllegalArgumentException("minute, warm or real, not " + args[0]);
+            case "bare" -> {
+                idle(6, Duration.ofMinutes(12));
+                print("six bare nodes, twelve minutes in a new JVM", from);
+            }
+            case "bare-warm" -> {
+                idle(7, Duration.ofMinutes(10));
+                List<Double> rates = CpuTime.rates(3, 600, () -> idle(7, Duration.ofMinutes(10)));
+                Report.line("seven bare nodes", Report.text("%.0f virtual s/CPU-s", Report.quantile(rates, 0.5)));
+            }
+            default -> throw new IllegalArgumentException("minute, warm, real, bare or bare-warm, not " + args[0]);
         }
         System.exit(0);
     }
@@ -76,6 +86,23 @@ final class SimClusterBench {
                 .lan()
                 .start()) {
             cluster.awaitMembers(NODES, Duration.ofMinutes(1)).run(time);
+        }
+    }
+
+    private static void idle(int nodes, Duration time) {
+        try (SimulatedCluster cluster = SimulatedCluster.named("bare")
+                .nodes(
+                        nodes,
+                        _ -> Behaviors.setup(context -> {
+                            DistributedData.get(context.getSystem()).replicator();
+                            context.getSystem().receptionist();
+                            return Behaviors.ignore();
+                        }))
+                // as DARM's nodes have it
+                .config("akka.cluster.failure-detector.monitored-by-nr-of-members = 5")
+                .lan()
+                .start()) {
+            cluster.awaitMembers(nodes, Duration.ofMinutes(1)).run(time);
         }
     }
 
