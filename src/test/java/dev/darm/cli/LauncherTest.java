@@ -1,6 +1,8 @@
 package dev.darm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +65,10 @@ class LauncherTest {
     }
 
     private String darm(String... arguments) throws IOException, InterruptedException {
+        return darm(0, arguments);
+    }
+
+    private String darm(int exit, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(
                 Stream.concat(Stream.of(folder.resolve("darm").toString()), Stream.of(arguments))
                         .toList());
@@ -73,7 +79,7 @@ class LauncherTest {
         Path said = folder.resolve("said");
         Process process =
                 builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-        assertThat(process.waitFor()).as(Files.readString(said)).isZero();
+        assertThat(process.waitFor()).as(Files.readString(said)).isEqualTo(exit);
         return Files.readString(said);
     }
 
@@ -91,40 +97,80 @@ class LauncherTest {
         assertThat(folder.resolve("target/found-meanwhile")).doesNotExist();
     }
 
-    /** A checkout that is built, with woven classes of the time {@code woven} and a record of them. */
-    private void layRecord(FileTime woven, String record) throws IOException {
-        write("target/darm-woven.jar", "woven");
-        write("target/darm-runs.aot", record);
+    private static final String[] SHORT = {"sim", "run", "a.conf", "--short"};
+
+    /** A checkout that is built, with a JVM that ends a rehearsal by the command {@code ending}, in which $record is the file to write. */
+    private void layBuilt(String ending) throws IOException, InterruptedException {
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v flock").start().waitFor() == 0, "needs flock");
         write("target/built-from", "unknown");
         Files.setLastModifiedTime(folder.resolve("target/darm.jar"), BUILT);
-        Files.setLastModifiedTime(folder.resolve("target/darm-woven.jar"), woven);
+        for (String record : List.of("target/darm.aot", "target/darm-commands.aot")) {
+            write(record, "classes");
+            Files.setLastModifiedTime(
+                    folder.resolve(record), FileTime.from(BUILT.toInstant().plusSeconds(1)));
+        }
+        write("jdk/bin/java", """
+                #!/bin/bash
+                echo "java $*"
+                for argument; do case "$argument" in -XX:AOTCacheOutput=*) record=${argument#*=}; %s ;; esac; done
+                """.formatted(ending));
+    }
+
+    private void layRecorded() throws IOException, InterruptedException {
+        layBuilt("echo classes >$record");
+        darm("prepare", "sim");
+        environment = Map.of("DARM_NO_BUILD", "1");
     }
 
     @Test
     void onlyAShortRunStartsFromTheRecordedClasses() throws Exception {
-        layRecord(BUILT, "classes");
+        layRecorded();
 
-        assertThat(darm("sim", "run", "a.conf", "--short"))
+        assertThat(darm(SHORT))
                 .contains("-XX:AOTCache=", "darm-woven.jar sim run")
                 .doesNotContain("-javaagent");
-        assertThat(darm("sim", "run", "a.conf")).contains("-javaagent", "darm.jar sim run");
+        assertThat(darm("sim", "run", "a.conf")).contains("-javaagent", "-Xshare:off", "darm.jar sim run");
     }
 
     @Test
-    void aRecordThatFailedIsNeitherUsedNorTriedAgain() throws Exception {
-        layRecord(BUILT, "");
+    void theFirstShortRunHasItsClassesRecordedMeanwhile() throws Exception {
+        layBuilt("echo classes >$record");
 
-        assertThat(darm("sim", "run", "a.conf", "--short")).contains("-javaagent", "darm.jar sim run");
-        assertThat(folder.resolve("target/runs.lock")).doesNotExist();
+        assertThat(darm(SHORT)).contains("-javaagent");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> darm(SHORT).contains("darm-woven.jar sim run"));
+    }
+
+    @Test
+    void aRecordThatFailedIsToldOfAndNotUsedAndCanBeMadeAgain() throws Exception {
+        layBuilt("exit 1");
+        assertThat(darm(70, "prepare", "sim")).contains("did not work", "rehearsal-of-runs.log");
+        assertThat(darm(SHORT)).contains("-javaagent");
+
+        layRecorded();
+
+        assertThat(darm(SHORT)).contains("darm-woven.jar sim run");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
     void classesThatWereWovenOfAnotherBuildAreNotRun(int hours) throws Exception {
-        layRecord(FileTime.from(BUILT.toInstant().plus(Duration.ofHours(hours))), "classes");
-        environment = Map.of("DARM_NO_BUILD", "1");
+        layRecorded();
 
-        assertThat(darm("sim", "run", "a.conf", "--short")).contains("-javaagent", "darm.jar sim run");
+        Files.setLastModifiedTime(
+                folder.resolve("target/darm.jar"),
+                FileTime.from(BUILT.toInstant().plus(Duration.ofHours(hours))));
+
+        assertThat(darm(SHORT)).contains("-javaagent", "darm.jar sim run");
+    }
+
+    @Test
+    void norAreThoseOfAnotherJdk() throws Exception {
+        layRecorded();
+
+        write("jdk/release", "JAVA_VERSION=\"25.0.9\"\n");
+
+        assertThat(darm(SHORT)).contains("-javaagent", "darm.jar sim run");
     }
 
     @Test

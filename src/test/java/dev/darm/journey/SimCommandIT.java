@@ -92,6 +92,7 @@ class SimCommandIT {
                 "@scripts/sim.jvmopts",
                 "-XX:TieredStopAtLevel=1",
                 "-javaagent:target/darm-agent.jar",
+                "-Xshare:off",
                 "-Ddarm.home=."));
         weaving.addAll(List.of("-jar", "target/darm.jar"));
         weaving.addAll(run);

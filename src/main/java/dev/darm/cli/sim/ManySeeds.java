@@ -94,7 +94,8 @@ final class ManySeeds {
         List<String> more = until == null ? List.of() : List.of("--until", until.nanos() + "ns");
         SeedJobs children = new SeedJobs(seed -> OwnJvm.command(arguments(seed, more)), jobs, interruption);
         children.run(seeds.seeds(), (seed, exit, printed, complaints) -> {
-            if (exit == ExitCode.OK.code() || exit == ExitCode.VIOLATED.code()) {
+            // a JVM that cannot start ends with 1 too
+            if (exit == ExitCode.OK.code() || exit == ExitCode.VIOLATED.code() && !printed.isBlank()) {
                 RunSummary summary = JSON.readValue(printed, RunSummary.class);
                 add(summary, exit == 0 ? null : brokenSeed(seed, complaints));
             } else if (!interruption.getAsBoolean()) {

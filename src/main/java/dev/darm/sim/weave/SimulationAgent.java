@@ -40,7 +40,10 @@ public final class SimulationAgent {
     public static void agentmain(@Nullable String none, Instrumentation instrumentation)
             throws ReflectiveOperationException, IOException {
         Path jar = Path.of(System.getProperty("java.class.path"));
-        WovenJar.requireFitting(jar);
+        if (!WovenJar.fits(jar)) {
+            System.err.println("darm: the program was built anew since " + jar + " was made; give the command again");
+            System.exit(70);
+        }
         ThreadValues.install(instrumentation);
         if (!Boolean.getBoolean(REHEARSAL))
             weave(instrumentation, jar.getFileName().toString());

@@ -50,18 +50,11 @@ public final class WovenJar {
         }
     }
 
-    /**
-     * Refuses a jar whose program was built anew, which would run as a mixture of two builds. Whoever has one written gives it the time of the program's jar.
-     *
-     * @throws IllegalStateException when the two times differ
-     */
-    static void requireFitting(Path woven) throws IOException {
+    /** Whether its program was not built anew since; else it would run as a mixture of two builds. Whoever has one written gives it the time of the program's jar. */
+    static boolean fits(Path woven) throws IOException {
         try (JarFile jar = new JarFile(woven.toFile(), false)) {
-            Path program =
-                    woven.resolveSibling(jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH));
-            if (!Files.getLastModifiedTime(woven).equals(Files.getLastModifiedTime(program)))
-                throw new IllegalStateException(
-                        program + " was built anew since " + woven + " was made of it; give the command again");
+            String program = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return Files.getLastModifiedTime(woven).equals(Files.getLastModifiedTime(woven.resolveSibling(program)));
         }
     }
 

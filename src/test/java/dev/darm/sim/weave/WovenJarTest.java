@@ -1,7 +1,6 @@
 package dev.darm.sim.weave;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -76,14 +75,14 @@ class WovenJarTest {
     }
 
     @Test
-    void itIsRefusedOnceItsProgramIsBuiltAnew() throws IOException {
+    void itNoLongerFitsOnceItsProgramIsBuiltAnew() throws IOException {
         Path woven = woven(Map.of());
         Path program = folder.resolve("shop.jar");
         Files.setLastModifiedTime(woven, Files.getLastModifiedTime(program));
-        WovenJar.requireFitting(woven);
+        assertThat(WovenJar.fits(woven)).isTrue();
 
         Files.setLastModifiedTime(program, FileTime.fromMillis(0));
 
-        assertThatThrownBy(() -> WovenJar.requireFitting(woven)).hasMessageContaining("shop.jar was built anew");
+        assertThat(WovenJar.fits(woven)).isFalse();
     }
 }
