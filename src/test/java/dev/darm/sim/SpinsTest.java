@@ -52,7 +52,20 @@ class SpinsTest {
 
     private static final Map<String, Consumer<Signs>> LOOPS = new TreeMap<>();
 
+    /** As JaCoCo leaves a class. */
+    private static final class Covered {
+        private static boolean[] $jacocoInit() {
+            return new boolean[2];
+        }
+
+        static void await(Signs signs) {
+            boolean[] probes = $jacocoInit();
+            while (!signs.raised) probes[1] = true;
+        }
+    }
+
     static {
+        LOOPS.put("a volatile field whose coverage is measured", Covered::await);
         LOOPS.put("a volatile field", signs -> {
             while (!signs.raised) {}
         });

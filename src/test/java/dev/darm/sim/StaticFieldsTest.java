@@ -209,6 +209,41 @@ class StaticFieldsTest {
         assertThat(till.getMethod("since").invoke(null)).isEqualTo(0L);
     }
 
+    private static final String TIMES = """
+            public class Since {
+                static final String KEPT = java.time.LocalDateTime.now() + " " + new java.util.Date().getTime() + " "
+                        + java.time.MonthDay.now() + " " + nanos();
+
+                static {
+                    for (long from = nanos(); nanos() - from < 5_000_000; ) {}
+                }
+
+                static long nanos() { return System.nanoTime(); }
+
+                public static String look() {
+                    for (int i = 0; i < 1_100; i++) nanos();
+                    return KEPT + " at " + java.time.Instant.now();
+                }
+            }
+            """;
+
+    @Test
+    void aClassKeepsTheTimeOfNoRunHoweverItAsksAndTheRunThatLoadsItIsNoOther() throws Exception {
+        Method look = compiled("Since", TIMES).getMethod("look");
+        List<Object> seen = new ArrayList<>();
+        for (int run = 0; run < 2; run++)
+            try (SimulatedCluster cluster = SimulatedCluster.named("since")
+                    .nodes(1, _ -> Behaviors.ignore())
+                    .config("akka.actor.provider = local")
+                    .start()) {
+                cluster.run(Duration.ofDays(2));
+                seen.add(looked(cluster, "n1", look));
+            }
+
+        assertThat(seen.getFirst()).asString().startsWith("2026-01-01T00:00 1767225600000 --01-01 0 at 2026-01-03");
+        assertThat(seen.getLast()).isEqualTo(seen.getFirst());
+    }
+
     /** {@code Stall$} is what Scala 2.13 makes of an object. */
     private static final String SETTINGS = """
             import com.typesafe.config.*;

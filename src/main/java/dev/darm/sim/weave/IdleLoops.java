@@ -59,6 +59,9 @@ final class IdleLoops {
     /** The length of a getter at most, in bytes. */
     private static final int GETTER = 5;
 
+    /** A method that JaCoCo adds to each class whose coverage it measures. */
+    private static final String OF_JACOCO = "$jacocoInit";
+
     private final ClassModel type;
     private final CodeAttribute code;
 
@@ -68,12 +71,20 @@ final class IdleLoops {
     IdleLoops(ClassModel type, CodeAttribute code) {
         this.type = type;
         this.code = code;
+        boolean covered =
+                type.methods().stream().anyMatch(method -> method.methodName().equalsString(OF_JACOCO));
         int at = 0;
         for (CodeElement element : code)
             if (element instanceof Instruction instruction) {
-                instructions.put(at, instruction);
+                if (!covered || !isProbe(instruction)) instructions.put(at, instruction);
                 at += instruction.sizeInBytes();
             }
+    }
+
+    /** JaCoCo raises a flag in an array for each line that is reached, the same in each turn. */
+    private boolean isProbe(Instruction next) {
+        return next.opcode() == Opcode.BASTORE
+                && instructions.lastEntry().getValue().opcode() == Opcode.ICONST_1;
     }
 
     /** The kind of the loop from {@code start} to the jump back at {@code end}. */

@@ -89,12 +89,14 @@ public final class Seam {
 
         public static long nanoTime() {
             Surroundings here = WorldThread.here();
-            return here == null ? System.nanoTime() : here.nanoTime();
+            return here == null ? System.nanoTime() : Kept.nanoTime(here);
         }
 
         public static long currentTimeMillis() {
             Surroundings here = WorldThread.here();
-            return here == null ? System.currentTimeMillis() : Math.floorDiv(here.wallNanos(), 1_000_000L);
+            return here == null
+                    ? System.currentTimeMillis()
+                    : Math.floorDiv(Kept.wallNanos(here, Surroundings::wallNanos), 1_000_000L);
         }
 
         /**
@@ -343,7 +345,7 @@ public final class Seam {
     }
 
     static Instant instant(Surroundings here) {
-        return instant(here.wallNanos());
+        return instant(Kept.wallNanos(here, Surroundings::wallNanos));
     }
 
     static Instant instant(long nanos) {

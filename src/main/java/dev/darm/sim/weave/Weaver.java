@@ -118,6 +118,7 @@ final class Weaver implements ClassFileTransformer {
             "org/junit/",
             "org/apache/maven/",
             "org/opentest4j/",
+            "org/jacoco/",
             "net/jqwik/",
             "org/assertj/",
             "org/awaitility/",

@@ -61,7 +61,7 @@ public class WorldThread extends Thread implements InstantSource, Function<Strin
     /** The time of its world, for {@link JdkClasses}. */
     @Override
     public final Instant instant() {
-        return Seam.instant(surroundings.glance());
+        return Seam.instant(Kept.wallNanos(surroundings, Surroundings::glance));
     }
 
     /** The stand-in of that name, for {@link JdkChange}. */
