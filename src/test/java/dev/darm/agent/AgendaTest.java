@@ -194,7 +194,7 @@ class AgendaTest {
                     SCHEDULED: <2027-02-09 Tue>
                     * DROPPED Hire the crane
                     SCHEDULED: <2027-02-09 Tue>
-                    * WAIT Paint the gate
+                    * WAITING Paint the gate
                     * Old plans :house:ARCHIVE:
                     ** TODO Dig a pond
                     """);

@@ -25,6 +25,9 @@ final class KindleClippings {
     private static final Pattern DAY =
             Pattern.compile("\\b(?:\\d\\d?\\.? (?:de )?\\p{L}{3,10} (?:de )?|\\p{L}{3,10} \\d\\d?, )\\d{4}\\b");
 
+    /** The last before the time, which is the finest: "Location 300-302". */
+    private static final Pattern PLACE = Pattern.compile("\\b(\\d{1,6})(?:-(\\d{1,6}))?[^\\d|]*+\\|[^|]*+$");
+
     private KindleClippings() {}
 
     static boolean looksLikeThem(String start) {
@@ -39,12 +42,24 @@ final class KindleClippings {
                         || FIRST.matcher(clippings[1].stripLeading()).lookingAt());
     }
 
-    /** @param day as the Kindle has written it, where this is a note of the reader's own; else empty */
-    private record Clipping(String text, boolean own, String day) {
+    /**
+     * @param day as the Kindle has written it, where this is a note of the reader's own; else empty
+     * @param from the first of its places in the book, and {@code to} the last; 0 where it names none
+     */
+    private record Clipping(String text, boolean own, String day, int from, int to) {
+
+        static Clipping of(String about, String text) {
+            boolean own = NOTE.matcher(about).matches();
+            Matcher day = DAY.matcher(about);
+            Matcher place = PLACE.matcher(about);
+            int from = place.find() ? Integer.parseInt(place.group(1)) : 0;
+            int to = from == 0 || place.group(2) == null ? from : Math.max(from, Integer.parseInt(place.group(2)));
+            return new Clipping(text, own, own && day.find() ? day.group() : "", from, to);
+        }
 
         /** A Kindle adds a passage anew when it is drawn out, and a note when more is typed. */
         boolean isPartOf(Clipping next) {
-            return own == next.own && next.text.contains(text);
+            return own == next.own && from <= next.to && next.from <= to && next.text.contains(text);
         }
 
         String markdown() {
@@ -62,9 +77,7 @@ final class KindleClippings {
             String text = String.join("\n", lines.subList(2, lines.size())).strip();
             // what a Kindle writes where the publisher allows no more
             if (text.startsWith("<") && text.endsWith(">")) continue;
-            boolean own = NOTE.matcher(lines.get(1)).matches();
-            Matcher day = DAY.matcher(lines.get(1));
-            Clipping read = new Clipping(text, own, own && day.find() ? day.group() : "");
+            Clipping read = Clipping.of(lines.get(1), text);
             List<Clipping> book = books.computeIfAbsent(MarkdownText.cell(lines.getFirst()), _ -> new ArrayList<>());
             if (!book.isEmpty() && book.getLast().isPartOf(read)) book.removeLast();
             book.add(read);

@@ -73,7 +73,7 @@ final class CsvRecords {
         return Optional.of(read.badLines().isEmpty() ? read.and(all.broken()) : read);
     }
 
-    /** Whether the row at {@code at} stands behind an empty line, fills other columns than {@code head} with names, and has amounts right below it: reports have several tables in one file. */
+    /** Whether the row at {@code at} stands behind an empty line, has names in another number of columns than {@code head}, and has amounts right below it: reports have several tables in one file. */
     private static boolean headsAnotherTable(List<Row> rows, int at, List<String> head) {
         Row row = rows.get(at);
         return at + 1 < rows.size()
@@ -82,7 +82,9 @@ final class CsvRecords {
                 && row.filled() == rows.get(at + 1).filled()
                 && TableLines.namesColumns(row.cells())
                 && !TableLines.namesColumns(rows.get(at + 1).cells())
-                && row.filled() != new Row(0, head).filled();
+                && row.cells().size() != head.size()
+                // were it only a short row, those below would lose what keeps their secrets out
+                && head.stream().noneMatch(Secrets::isName);
     }
 
     private static Value record(List<String> head, Row row) {

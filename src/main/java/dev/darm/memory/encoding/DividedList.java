@@ -3,70 +3,86 @@ package dev.darm.memory.encoding;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.encoding.PassageBlocks.Block;
 import dev.darm.memory.encoding.PassageBlocks.Item;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A list of things of which some have items of their own. {@link ClaimExtractor} would make one claim of the others, which seems to be all of them: "Spade; Hoe"
- * without the rake that has two kinds. So the list without these parts is one passage, and the items that are divided, with their parts, are another.
+ * without the saw that has two kinds. So that claim is written out with every thing, each with its items in brackets, for these may deny it: "Windows (not yet)".
  */
 final class DividedList {
 
+    /** @param below all items under it, on any level */
+    private record Thing(Item item, List<Item> below, boolean led) {
+
+        /** Those right below it that say nothing alone. */
+        List<String> parts() {
+            return below.stream()
+                    .filter(one -> one.parents().size() == 1 && isAThing(one, led))
+                    .map(one -> one.text().toString())
+                    .toList();
+        }
+
+        String text() {
+            List<String> parts = parts();
+            if (parts.isEmpty()) return item.text().toString();
+            return item.text() + " (" + String.join(", ", parts) + (parts.size() < below.size() ? ", \u2026)" : ")");
+        }
+    }
+
     private DividedList() {}
 
-    /** {@code passage} alone where it is no such list. */
+    /** {@code passage} alone where it is no such list; else the whole list, and each thing that has items, which stay claims of their own. */
     static List<Passage> whole(Passage passage) {
-        if (!passage.text().contains("\n ") || !OuterItems.isPlain(passage)) return List.of(passage);
+        if (!passage.text().contains("\n ") && !passage.text().contains("\n\t") || !OuterItems.isPlain(passage))
+            return List.of(passage);
         List<Block> blocks = PassageBlocks.of(passage.text(), 0);
         boolean led = !blocks.isEmpty()
                 && blocks.getFirst() instanceof PassageBlocks.Prose lead
                 && lead.text().toString().endsWith(":");
-        List<Block> listed = blocks.subList(led ? 1 : 0, blocks.size());
-        if (!listed.stream().allMatch(block -> block instanceof Item item && isPart(item, led)))
-            return List.of(passage);
-        List<Item> items = listed.stream().map(Item.class::cast).toList();
+        List<Thing> things = things(blocks.subList(led ? 1 : 0, blocks.size()), led);
+        // only one with such parts would be missing
+        if (things.stream().map(thing -> thing.parts().isEmpty()).distinct().count() < 2) return List.of(passage);
+        String all = things.stream().map(Thing::text).collect(Collectors.joining("; "));
+        List<String> lines = new ArrayList<>(List.of(passage.text().split("\n", -1)));
+        String above = String.join(
+                "\n", lines.subList(0, things.getFirst().item().text().line(0)));
+        Optional<String> whole = led
+                ? Optional.of(above.stripTrailing() + " " + all + ".")
+                : HeadedList.name(passage.heading()).map(name -> name + ": " + all);
+        if (whole.isEmpty() || all.length() > HeadedList.MOST_CHARS) return List.of(passage);
 
-        Set<String> divided = items.stream()
-                .filter(item -> item.parents().size() == 1 && ClaimExtractor.isFragment(item, led))
-                .map(item -> item.parents().getFirst())
-                .collect(Collectors.toSet());
-        if (divided.isEmpty() || items.stream().allMatch(item -> divided.contains(outermost(item))))
-            return List.of(passage);
-
-        String[] list = passage.text().split("\n", -1);
-        String[] parts = list.clone();
-        for (int at = 0; at < items.size(); at++) {
-            Item item = items.get(at);
-            int end = at + 1 < items.size() ? items.get(at + 1).text().line(0) : list.length;
-            if (!divided.contains(outermost(item)))
-                Arrays.fill(parts, item.text().line(0), end, "");
-            else if (!item.parents().isEmpty()) Arrays.fill(list, item.text().line(0), end, "");
+        List<Passage> passages = new ArrayList<>(List.of(passage.withText(whole.get())));
+        for (Thing thing : things) {
+            if (thing.below().isEmpty()) continue;
+            // as a label it gives no claim by itself
+            int last = OuterItems.lastLine(thing.item());
+            lines.set(last, lines.get(last).stripTrailing() + ":");
+            passages.add(LeadIns.part(
+                    passage,
+                    lines,
+                    thing.item().text().line(0),
+                    OuterItems.lastLine(thing.below().getLast()) + 1));
         }
-        Arrays.fill(parts, 0, items.getFirst().text().line(0), "");
-        // the lead-in gives no claim there, but behind one more items count as fragments
-        if (led)
-            parts[0] = lastSentence(
-                    ((PassageBlocks.Prose) blocks.getFirst()).text().toString());
-        return Stream.of(list, parts)
-                .map(lines -> passage.withText(String.join("\n", lines).stripTrailing()))
-                .toList();
+        return passages;
     }
 
-    private static String lastSentence(String text) {
-        return text.substring(Sentences.of(text).getLast().from());
+    /** None unless all {@code blocks} are items, and the outermost say nothing alone. */
+    private static List<Thing> things(List<Block> blocks, boolean led) {
+        List<Thing> things = new ArrayList<>();
+        for (Block block : blocks) {
+            if (!(block instanceof Item item)) return List.of();
+            if (!item.parents().isEmpty() && !things.isEmpty())
+                things.getLast().below().add(item);
+            else if (isAThing(item, led)) things.add(new Thing(item, new ArrayList<>(), led));
+            else return List.of();
+        }
+        return things;
     }
 
-    private static String outermost(Item item) {
-        return item.parents().isEmpty()
-                ? item.text().toString()
-                : item.parents().getFirst();
-    }
-
-    /** An outermost item that says something alone is a claim of its own, and the list is then a {@link MixedList}. */
-    private static boolean isPart(Item item, boolean led) {
-        return !item.parents().isEmpty() || !item.text().toString().isEmpty() && ClaimExtractor.isFragment(item, led);
+    private static boolean isAThing(Item item, boolean led) {
+        return HeadedList.namesAThing(item) && ClaimExtractor.isFragment(item, led);
     }
 }

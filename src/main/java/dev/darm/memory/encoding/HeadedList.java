@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class HeadedList {
 
-    private static final int MOST_CHARS = 1000;
+    static final int MOST_CHARS = 1000;
     private static final int LONGEST_HEADING = 60;
     private static final Pattern NO_THING = Pattern.compile("[.?!:\u2026](?: |$)");
 
@@ -48,14 +48,16 @@ final class HeadedList {
     }
 
     private static boolean isThing(PassageBlocks.Block block) {
-        return block instanceof Item item
-                && item.parents().isEmpty()
-                && !item.text().toString().isEmpty()
+        return block instanceof Item item && item.parents().isEmpty() && namesAThing(item);
+    }
+
+    static boolean namesAThing(Item item) {
+        return !item.text().toString().isEmpty()
                 && !NO_THING.matcher(item.text().toString()).find();
     }
 
     /** The innermost heading that is no date. */
-    private static Optional<String> name(String heading) {
+    static Optional<String> name(String heading) {
         if (new Place(heading).isOneOf(ClaimExtractor.LISTS_OF_LINKS)) return Optional.empty();
         return Headings.split(heading).reversed().stream()
                 .filter(part -> SaidAt.of(part).isEmpty())

@@ -199,7 +199,7 @@ final class LeadIns {
         return parts;
     }
 
-    private static Passage part(Passage passage, List<String> lines, int from, int to) {
+    static Passage part(Passage passage, List<String> lines, int from, int to) {
         String text = String.join("\n", lines.subList(from, to)).stripTrailing();
         return new Passage(passage.uri(), passage.firstLine() + from, passage.heading(), text, passage.triple());
     }

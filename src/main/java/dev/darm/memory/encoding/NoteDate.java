@@ -33,7 +33,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** A figure behind one letter or two is a version or a quarter, and letters behind a figure may be the "st" of "1st". */
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[-_.]|(?<=\\p{L}{3})(?=\\d)|(?<=\\d)(?=\\p{L}{3})");
 
-    private static final Pattern YEAR_FIRST = Pattern.compile("(?<!\\d)(\\d{4}) (\\p{L}{3,10} \\d\\d?)(?!\\d)");
+    private static final Pattern OF_NOTES = Pattern.compile(
+            "(?i)(?:^|(?:minutes|meeting|notes|agenda|journal|diary|standup|protokoll|sitzung|acta) ++)"
+                    + "(?:(?<whole>(?:\\d\\d?\\p{L}{0,2} ++\\p{L}{3,10}|\\p{L}{3,10} \\d\\d?\\p{L}{0,2}),? ?\\d{4})|(?<year>\\d{4}) (?<day>\\p{L}{3,10} \\d\\d?))(?!\\d)");
 
     /** The months in English, German, French and Spanish, January first. */
     static final List<Set<String>> MONTHS = List.of(
@@ -200,12 +202,14 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     /** The date in the name of a file. */
     static Optional<LocalDate> named(String uri) {
         String name = uri.substring(uri.lastIndexOf('/') + 1);
-        return in(name).or(() -> yearLast(name)).or(() -> inWords(asWords(name)));
+        return in(name).or(() -> yearLast(name)).or(() -> withMonthInWords(name));
     }
 
-    /** The {@code name} of a file as it would be written in a sentence: "Minutes2026March31.txt" as "Minutes March 31 2026 txt". */
-    private static String asWords(String name) {
-        return YEAR_FIRST.matcher(BETWEEN_WORDS.matcher(name).replaceAll(" ")).replaceAll("$2 $1");
+    /** The date with which the {@code name} of a file begins, or that follows a word for notes: behind another the first number is of a week or a chapter. */
+    private static Optional<LocalDate> withMonthInWords(String name) {
+        Matcher date = OF_NOTES.matcher(BETWEEN_WORDS.matcher(name).replaceAll(" "));
+        if (!date.find()) return Optional.empty();
+        return inWords(date.group("year") == null ? date.group("whole") : date.group("day") + " " + date.group("year"));
     }
 
     /** The one date in {@code name} that ends with its year. With points the day comes first; otherwise it must be plain which number is the month. */

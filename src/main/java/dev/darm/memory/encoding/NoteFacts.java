@@ -131,6 +131,7 @@ record NoteFacts(
     private static NoteFacts before(List<String> lines, int first, int closing) {
         Optional<String> title = Optional.empty();
         Optional<LocalDate> date = Optional.empty();
+        Optional<LocalDate> stamp = Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
         for (int i = first; i < closing; i++) {
             SortedMap<Integer, String> items = items(lines, i, closing);
@@ -151,11 +152,12 @@ record NoteFacts(
             if (key.matches("alias(?:es)?") && !value.contains("/") && forPeople(value))
                 fields.put(i, "also called: " + value);
             if (DATES.contains(key) && date.isEmpty()) date = day(value);
+            if (DATES.contains(key) && stamp.isEmpty()) stamp = stamp(value);
             if ((!OF_PROGRAMS.contains(key)
                             || OF_A_THING.matcher(key + ": " + value).matches())
                     && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
         }
-        return new NoteFacts(title, date, fields, closing + 1, lines.size());
+        return new NoteFacts(title, date.isPresent() ? date : stamp, fields, closing + 1, lines.size());
     }
 
     /** As YAML and TOML have it, but "#red" is a tag. */
@@ -245,11 +247,16 @@ record NoteFacts(
         return !machine && "[{|>&*!".indexOf(value.charAt(0)) < 0;
     }
 
-    /** The day that {@code value} begins with, as {@code 2026-03-04}; or, in UTC, that of a {@link #UNIX_TIME}. */
+    /** The day in UTC of a {@code value} in {@link #UNIX_TIME}. */
+    private static Optional<LocalDate> stamp(String value) {
+        return Optional.of(value)
+                .filter(UNIX_TIME.asMatchPredicate())
+                .map(figures -> Instant.ofEpochSecond(Long.parseLong(figures.substring(0, 10))))
+                .map(moment -> LocalDate.ofInstant(moment, ZoneOffset.UTC));
+    }
+
+    /** The day that {@code value} begins with, as {@code 2026-03-04}. */
     private static Optional<LocalDate> day(String value) {
-        if (UNIX_TIME.matcher(value).matches())
-            return Optional.of(
-                    LocalDate.ofInstant(Instant.ofEpochSecond(Long.parseLong(value.substring(0, 10))), ZoneOffset.UTC));
         if (value.length() < 10) return Optional.empty();
         try {
             return Optional.of(LocalDate.parse(value.substring(0, 10)));

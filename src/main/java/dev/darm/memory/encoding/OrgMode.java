@@ -116,7 +116,7 @@ final class OrgMode {
         String name = inline(PRIORITY.matcher(state == null ? headline.group(2) : words[1])
                 .replaceFirst("")
                 .strip());
-        StringBuilder title = new StringBuilder(name);
+        StringBuilder title = new StringBuilder(state == State.PENDING ? name + " (" + words[0] + ")" : name);
         int next = at + 1;
         if (next < lines.size() && PLANNING.matcher(lines.get(next).strip()).lookingAt())
             PLANNING.matcher(lines.get(next++))
@@ -135,7 +135,7 @@ final class OrgMode {
         }
         boolean alone = end == lines.size() || stars(lines.get(end)) <= stars;
         String open = switch (state) {
-            case OPEN -> "To do: ";
+            case OPEN, PENDING -> "To do: ";
             case DONE -> "Done: ";
             case ENDED -> words[0].charAt(0) + words[0].substring(1).toLowerCase(Locale.ROOT) + ": ";
             case null, default -> "";

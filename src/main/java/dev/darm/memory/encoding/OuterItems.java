@@ -160,7 +160,7 @@ final class OuterItems {
         return !text.contains("```") && text.indexOf('\u2028') < 0 && !ChatPassages.isMessage(passage.heading());
     }
 
-    private static int lastLine(Item item) {
+    static int lastLine(Item item) {
         return item.text().line(item.text().toString().length() - 1);
     }
 }

@@ -18,20 +18,41 @@ final class Statutes {
     /** {@code lines} with such headings in the marks of a wiki, as many as they are. */
     static List<String> headed(List<String> lines) {
         List<String> marked = new ArrayList<>(lines);
+        String before = "";
+        // before the first heading, sections in a row are a list of things
+        boolean headed = false;
+        // within a section, and behind nothing that leads a list in
+        boolean paragraphs = false;
         for (int at = 0; at + 1 < lines.size(); at++) {
-            if (at > 0 && !lines.get(at - 1).isBlank() && marked.get(at - 1).equals(lines.get(at - 1))) continue;
             String line = lines.get(at).stripTrailing();
             String next = lines.get(at + 1);
-            Matcher section = SECTION.matcher(line);
-            // the first line of a paragraph may begin so too
-            if (section.matches()
-                    && (next.isBlank() || NUMBER.matcher(next).lookingAt())
-                    && !Assertion.states(section.group(1))) marked.set(at, "=== " + line + " ===");
-            else if (NUMBER.matcher(line).matches() && !next.isBlank() && Character.isLetter(next.charAt(0))) {
+            if (isHeading(lines, at, before)
+                    && (headed || !SECTION.matcher(before).matches())) {
+                marked.set(at, "=== " + line + " ===");
+                headed = true;
+                paragraphs = true;
+            } else if (line.endsWith(":")) paragraphs = false;
+            else if (paragraphs
+                    && NUMBER.matcher(line).matches()
+                    && !next.isBlank()
+                    && Character.isLetter(next.charAt(0))) {
                 marked.set(at, "");
                 marked.set(at + 1, line + " " + next);
             }
+            if (!line.isBlank()) before = line;
         }
         return marked;
+    }
+
+    /** The first line of a paragraph may begin so too; and one right before the next, or behind a colon, is an item. */
+    private static boolean isHeading(List<String> lines, int at, String before) {
+        Matcher section = SECTION.matcher(lines.get(at).stripTrailing());
+        if (!section.matches() || at > 0 && !lines.get(at - 1).isBlank()) return false;
+        int body = BlockMarks.behindBlank(lines, at + 1);
+        return body < lines.size()
+                && (body > at + 1 || NUMBER.matcher(lines.get(body)).lookingAt())
+                && !SECTION.matcher(lines.get(body).stripTrailing()).matches()
+                && !before.endsWith(":")
+                && !Assertion.states(section.group(1));
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A topic of TWiki or Foswiki in the marks of {@link JiraText}, which has the same things, line by line so that numbers hold. Its own data and its macros are left out. */
+/** A topic of TWiki or Foswiki in the marks of {@link JiraText}, which has the same things, line by line so that numbers hold. Its macros and its own data are left out, but for the fields of its form. */
 final class TWikiText {
 
     /** A longer line is taken as it is. */
@@ -21,10 +21,17 @@ final class TWikiText {
     private static final Pattern ITEM = Pattern.compile("((?:" + STEP + ")++)(?:(\\*)|\\d+\\.?|[AaIi]\\.) ++(.*)");
     private static final Pattern HEAD = Pattern.compile("\\|(?:\\s*+(?:\\*[^*|]++\\*\\s*+)?\\|)++");
     private static final Pattern VERBATIM = Pattern.compile("</?verbatim(?: [^>]{0,100})?>");
+    private static final Pattern WITHIN_A_LINE = Pattern.compile("<verbatim>([^{}]{1,200}?)</verbatim>");
 
-    /** Variables such as {@code %TOC%} and {@code %RED%}; those of an address have fewer letters, as in {@code %C3%}. Code stays, with what it names. */
-    private static final Pattern MACRO = Pattern.compile(
-            "(\\{\\{[^{}]{1,210}+}})|%(?:[A-Z][A-Z\\d_]{2,30}+|[A-Z])(?:\\{[^{}]{0,500}+})?%(?!\\\\)|</?(?:noo?p|noautolink|sticky|literal)>");
+    /** Colours, icons, the names of pages and what takes arguments; any other may be a variable of Windows, and stays. So does code, with what it names. */
+    private static final Pattern MACRO =
+            Pattern.compile("(\\{\\{[^{}]{1,210}+}})|</?(?:noo?p|noautolink|sticky|literal)>"
+                    + "|%(?:[A-Z][A-Z\\d_]{2,30}+\\{[^{}]{0,500}+}|TOC|[A-Z]{0,12}(?:TOPIC|WEB)|WIKI[A-Z]++|INCLUDE[A-Z]*+|RED|GREEN|BLUE|ORANGE|YELLOW|GRAY|PURPLE|MAROON|BLACK|START[A-Z]++|STOP[A-Z]++|END[A-Z]++|[XTHISU])%"
+                    + "|^\\s*+%[A-Z][A-Z\\d_]{2,30}+%$");
+
+    /** A field of the topic's form. */
+    private static final Pattern FIELD =
+            Pattern.compile("%META:FIELD\\{name=\"([^\"]{1,60}+)\".{0,300} value=\"([^\"%]{1,500}+)\"}%");
 
     private static final Pattern LINK = Pattern.compile("\\[\\[(?:[^\\[\\]]{1,1000}+]\\[)?([^\\[\\]]{1,1000}+)]]");
 
@@ -36,20 +43,27 @@ final class TWikiText {
 
     private TWikiText() {}
 
-    /** Whether {@code lines} are such text: they begin with its own data, or have one of its headings early on. */
+    /** Whether {@code lines} are such text: early on they have its own data, or one of its headings and another or an item. */
     static boolean is(List<String> lines) {
-        return lines.stream()
+        List<String> first = lines.stream()
                 .limit(LOOKED_AT)
-                .anyMatch(line -> line.startsWith(OWN_DATA)
-                        || line.length() <= LONGEST_LINE
-                                && HEADING.matcher(line).matches());
+                .filter(line -> line.length() <= LONGEST_LINE)
+                .toList();
+        long headings = first.stream()
+                .filter(HEADING.asMatchPredicate())
+                .filter(line -> !line.endsWith("--"))
+                .count();
+        return first.stream().anyMatch(line -> line.startsWith(OWN_DATA))
+                || headings > 1
+                || headings == 1 && first.stream().anyMatch(line -> line.startsWith(STEP + "* "));
     }
 
     /** As many lines as there are {@code lines}. */
     static List<String> asJira(List<String> lines) {
         List<String> jira = new ArrayList<>();
         boolean code = false;
-        for (String line : lines) {
+        for (String written : lines) {
+            String line = code ? written : WITHIN_A_LINE.matcher(written).replaceAll("{{$1}}");
             Matcher mark = VERBATIM.matcher(line);
             if (code || line.strip().startsWith("<verbatim")) {
                 code = !line.contains("</verbatim>");
@@ -60,7 +74,10 @@ final class TWikiText {
     }
 
     private static String block(String written) {
-        if (written.startsWith(OWN_DATA)) return "";
+        if (written.startsWith(OWN_DATA)) {
+            Matcher field = FIELD.matcher(written);
+            return field.matches() ? "* " + field.group(1) + ": " + inline(field.group(2)) : "";
+        }
         String line = written.replace("\t", STEP).stripTrailing();
         Matcher heading = HEADING.matcher(line);
         if (heading.matches()) {
@@ -82,7 +99,8 @@ final class TWikiText {
     }
 
     private static String inline(String written) {
-        String text = FIXED.matcher(written.replace("%BR%", " ")).replaceAll("{{$2}}");
+        String text = FIXED.matcher(written.replace("%BR%", " ").replace("%Y%", "yes"))
+                .replaceAll("{{$2}}");
         text = LINK.matcher(MACRO.matcher(text).replaceAll("$1")).replaceAll("$1");
         return UNLINKED.matcher(text).replaceAll("").strip();
     }

@@ -286,6 +286,17 @@ class EverydayFormatsTest {
         assertThat(claims(texts.getLast().text())).singleElement().asString().contains("2026-03-03");
     }
 
+    @Test
+    void theSameWordsAtAnotherPlaceOfTheBookAreAnotherClipping() throws Exception {
+        String clipping = "Bees (Holm)\n- Your Highlight on page 3 | Location %s | Added on Friday\n\n%s\n==========\n";
+
+        assertThat(text(
+                        "My Clippings.txt",
+                        clipping.formatted("70-71", "Drones sting")
+                                + clipping.formatted("900-902", "It is a myth that Drones sting")))
+                .isEqualTo("# Bees (Holm)\n\nDrones sting\n\nIt is a myth that Drones sting");
+    }
+
     @ParameterizedTest
     @CsvSource({"'', 2027-01-13", "America/Chicago, 2027-01-12", "Nowhere/Town, 2027-01-13"})
     void aTaskOfEvernoteIsDueOnTheDayOfItsOwnZone(String zone, String day) throws Exception {

@@ -31,7 +31,13 @@ class NotationsOfNotesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Write `{{c1::word}}` for a gap.", "It returns a std::vector.", "Test a == b;; then c == d."})
+            strings = {
+                "Write `{{c1::word}}` for a gap.",
+                "It returns a std::vector.",
+                "The loop ==for(;;)== never ends.",
+                "y = ok? ::Foo : nil",
+                "Test a == b;; then c == d."
+            })
     void otherMarksStay(String line) {
         assertThat(FlashCards.plain(line)).isEqualTo(line);
     }
@@ -42,6 +48,25 @@ class NotationsOfNotesTest {
         assertThat(NoteFacts.of(List.of("---", "created: " + created, "---", "The fee is 8 euros."))
                         .date())
                 .isEqualTo(Optional.ofNullable(day));
+    }
+
+    @Test
+    void aWrittenDateGoesBeforeAStamp() {
+        assertThat(NoteFacts.of(List.of("---", "created: 1767225600", "date: 2026-03-04", "---"))
+                        .date())
+                .hasValue(LocalDate.of(2026, 3, 4));
+    }
+
+    @Test
+    void anOpenStateOfOnesOwnIsKeptAndOneThatIsOnlyQuotedIsNone() {
+        assertThat(OrgMode.asMarkdown(List.of(
+                        "#+TYP_TODO: Sara | DONE",
+                        "#+begin_comment",
+                        "#+TODO: Write more",
+                        "#+end_comment",
+                        "* Sara Mend the gate",
+                        "* Write access is limited")))
+                .endsWith("- To do: Mend the gate (Sara)", "- Write access is limited");
     }
 
     @Test

@@ -22,14 +22,62 @@ class OutlinesAndSectionsTest {
                         - asking the board
                         """))
                 .containsExactly(
-                        "3 [Club] You can ask for a key in these ways: writing to the warden; asking the board",
+                        "3 [Club] You can ask for a key in these ways: writing to the warden (please give your address); asking the board.",
                         "5 [Club \u203A writing to the warden] Club / writing to the warden: please give your address");
     }
 
     @Test
     void soItDoesBelowAHeading() {
         assertThat(ReadClaims.texts("shed.md", "# Shed\n\n- Spade\n- Saw\n  - Fretsaw\n  - Hacksaw\n- Hoe\n"))
-                .containsExactly("Shed: Spade; Saw; Hoe", "Shed / Saw: Fretsaw; Hacksaw");
+                .containsExactly("Shed: Spade; Saw (Fretsaw, Hacksaw); Hoe", "Shed / Saw: Fretsaw; Hacksaw");
+    }
+
+    @Test
+    void aSentenceAmongItsItemsIsAClaimOfItsOwn() {
+        assertThat(ReadClaims.texts(
+                        "a.md", "We take along:\n\n- a tent\n- a stove\n  - with gas\n  - The lid is in the shed.\n"))
+                .contains("We take along: a tent; a stove (with gas, \u2026).", "The lid is in the shed.");
+    }
+
+    @Test
+    void anItemThatDeniesItsThingGoesWithIt() {
+        assertThat(ReadClaims.texts("a.md", "Supported are:\n\n- Linux\n- Windows\n  - not yet\n- BSD\n"))
+                .contains("Supported are: Linux; Windows (not yet); BSD.");
+    }
+
+    @Test
+    void aTopicOfTWikiKeepsItsFormItsTicksAndWhatOnlyLooksLikeAMacro() {
+        assertThat(String.join("\n", ReadClaims.texts("Shed.twiki", """
+                        The log lies in %APPDATA% on each laptop, says <verbatim>lamp -v</verbatim>.
+
+                        | *Tool* | *Sharp* |
+                        | Saw | %Y% |
+                        %META:FIELD{name="Owner" title="Owner" value="Ada Berg"}%
+                        """)))
+                .contains("in %APPDATA% on", "`lamp -v`", "Tool: Saw; Sharp: yes", "Owner: Ada Berg");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The tenant must not:\n\n(1)\nKeep dogs.\n(2)\nSublet the flat.",
+                "Article 5 No dogs in the garden\n\nArticle 6 Repealed\n\nThe rest holds.",
+                "These are repealed:\n\nArticle 5 Night work\n\nThe rest holds.",
+                "The rest holds.\n\nArticle 5 Night work\n"
+            })
+    void aListOfSectionsOrNumbersStaysOne(String text) {
+        assertThat(Statutes.headed(List.of(text.split("\n", -1)))).containsExactly(text.split("\n", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", ""})
+    void noShortRowTakesTheHeadFromAColumnOfPasswords(String last) {
+        assertThat(ReadClaims.texts(
+                        "a.csv",
+                        "Service,User,Password,Note\nmail,ada,Xk29fjq8,own\n\nbank,ada,sunshine%1$s\nshop,bob,48151623%1$s\n"
+                                .formatted(last)))
+                .hasSize(3)
+                .noneMatch(claim -> claim.contains("48151623"));
     }
 
     @Test
@@ -62,7 +110,7 @@ class OutlinesAndSectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-----+------", "---+--- | a", "--- a/kiln.txt", "---+++---"})
+    @ValueSource(strings = {"-----+------", "---+--- | a", "--- a/kiln.txt", "---+++---", "---+ end of notes +---"})
     void aRuleIsNoHeadingOfTWiki(String line) {
         assertThat(TWikiText.is(List.of(line))).isFalse();
     }
@@ -123,6 +171,9 @@ class OutlinesAndSectionsTest {
     @ValueSource(
             strings = {
                 "party-on-31-March-2014.md",
+                "week-12-march-2014.md",
+                "10-12-June-2014.md",
+                "deadline-june-30-2014.md",
                 "plan-v2-March-2014.md",
                 "Q1-March-2014.md",
                 "March-2014.md",
