@@ -97,7 +97,7 @@ import picocli.CommandLine.IVersionProvider;
             "  ./darm sim run sim/two-sites.conf           nodes in virtual time, with faults",
             "",
             "`./darm test` runs the whole test suite; `./darm prepare sim` has short runs of the simulator start sooner.",
-            "`source <(./darm generate-completion)` completes commands in a" + " shell."
+            "`source <(./darm generate-completion)` completes commands in a shell."
         })
 public final class Darm {
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -31,6 +32,7 @@ final class EvernoteNotes {
     private static final int LONGEST = Attachment.LARGEST / 2 * 3;
 
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT);
+    private static final Set<String> ZONES = ZoneId.getAvailableZoneIds();
 
     private final XMLStreamReader xml;
     private final TextSink out;
@@ -89,8 +91,8 @@ final class EvernoteNotes {
         try {
             OffsetDateTime moment = OffsetDateTime.parse(task.getOrDefault("dueDate", ""), MOMENT);
             String zone = task.getOrDefault("timeZone", "");
-            boolean known = ZoneId.getAvailableZoneIds().contains(zone);
-            return Optional.of(LocalDate.ofInstant(moment.toInstant(), known ? ZoneId.of(zone) : moment.getOffset()));
+            return Optional.of(LocalDate.ofInstant(
+                    moment.toInstant(), ZONES.contains(zone) ? ZoneId.of(zone) : moment.getOffset()));
         } catch (DateTimeParseException none) {
             return Optional.empty();
         }

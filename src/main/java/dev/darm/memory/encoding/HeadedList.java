@@ -38,12 +38,7 @@ final class HeadedList {
         Optional<String> name = name(passage.heading());
         if (name.isEmpty() || all.length() > MOST_CHARS) return List.of(passage);
         String[] lines = text.split("\n", -1);
-        for (Item item : fragments)
-            Arrays.fill(
-                    lines,
-                    item.text().line(0),
-                    item.text().line(item.text().toString().length() - 1) + 1,
-                    "");
+        for (Item item : fragments) Arrays.fill(lines, item.text().line(0), OuterItems.lastLine(item) + 1, "");
         return List.of(passage.withText(name.get() + ": " + all), passage.withText(String.join("\n", lines)));
     }
 

@@ -17,6 +17,7 @@ final class OrgMode {
 
     private static final int DEEPEST_HEADING = 6;
     private static final Pattern HEADLINE = Pattern.compile("(\\*++) ++(.*?)(\\s:[\\w@#%:]+:)?");
+    private static final Pattern BLANKS = Pattern.compile(" +");
     private static final Pattern PRIORITY = Pattern.compile("^\\[#\\w] ++");
     private static final Pattern KEYWORD = Pattern.compile("#\\+(\\w+):?\\s*+(.*)");
     private static final Pattern DRAWER = Pattern.compile(":[\\w-]+:");
@@ -111,7 +112,7 @@ final class OrgMode {
     private void headline(int at, Matcher headline) {
         listed = -1;
         int stars = headline.group(1).length();
-        String[] words = headline.group(2).split(" +", 2);
+        String[] words = BLANKS.split(headline.group(2), 2);
         State state = words.length == 2 ? states.of(words[0]).orElse(null) : null;
         String name = inline(PRIORITY.matcher(state == null ? headline.group(2) : words[1])
                 .replaceFirst("")

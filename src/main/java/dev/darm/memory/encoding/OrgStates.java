@@ -27,6 +27,7 @@ final class OrgStates {
     private static final Pattern KEY = Pattern.compile("\\([^()]*+\\)");
 
     private static final Pattern USUAL = Pattern.compile("TO[D]O|NEXT|DOING|WAITING");
+    private static final Pattern CALLED_OFF = Pattern.compile("CANCELL?ED");
 
     private final Map<String, State> declared = new HashMap<>();
 
@@ -57,7 +58,7 @@ final class OrgStates {
         State own = declared.get(word);
         if (own != State.ENDED && USUAL.matcher(word).matches()) return Optional.of(State.OPEN);
         if (own != State.PENDING && word.equals("DONE")) return Optional.of(State.DONE);
-        if (own != State.PENDING && word.matches("CANCELL?ED")) return Optional.of(State.CANCELLED);
+        if (own != State.PENDING && CALLED_OFF.matcher(word).matches()) return Optional.of(State.CANCELLED);
         return Optional.ofNullable(own);
     }
 }

@@ -38,6 +38,7 @@ import java.util.WeakHashMap;
 final class OwnInitialisers {
 
     private static final String BY_NAME = "forName";
+    private static final SoughtNames SOUGHT = SoughtNames.of(BY_NAME);
     private static final MethodTypeDesc USE = MethodTypeDesc.of(CD_void, CD_Class);
     private static final ClassDesc FIRST_USES = ClassDesc.of("dev.darm.sim.weave.FirstUses");
     private static final Map<ClassLoader, ProcessBound> FOUND = Collections.synchronizedMap(new WeakHashMap<>());
@@ -70,7 +71,7 @@ final class OwnInitialisers {
         owners.removeIf(owner -> !found.inherits(loader, owner));
         boolean bound = found.is(loader, name);
         boolean inherits = found.inherits(loader, name);
-        if (!inherits && owners.isEmpty() && !pool.names(SoughtNames.of(BY_NAME))) return bytes;
+        if (!inherits && owners.isEmpty() && !pool.names(SOUGHT)) return bytes;
         if (bound) FirstUses.expect(name.replace('/', '.'));
         ClassModel model = classFile.parse(bytes);
         return classFile.transformClass(model, new OwnInitialisers(model, bound, inherits, owners)::accept);
