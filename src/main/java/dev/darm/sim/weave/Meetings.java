@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Meetings {
 
-    private static final VarHandle LOCK = ThreadValues.field(CyclicBarrier.class.getName(), "lock");
-    private static final VarHandle GENERATION = ThreadValues.field(CyclicBarrier.class.getName(), "generation");
-    private static final VarHandle BROKEN = ThreadValues.field(CyclicBarrier.class.getName() + "$Generation", "broken");
-    private static final VarHandle PHASER = ThreadValues.field(Phaser.class.getName() + "$QNode", "phaser");
-    private static final VarHandle PHASE = ThreadValues.field(Phaser.class.getName() + "$QNode", "phase");
+    private static final VarHandle LOCK = JdkInternals.field(CyclicBarrier.class.getName(), "lock");
+    private static final VarHandle GENERATION = JdkInternals.field(CyclicBarrier.class.getName(), "generation");
+    private static final VarHandle BROKEN = JdkInternals.field(CyclicBarrier.class.getName() + "$Generation", "broken");
+    private static final VarHandle PHASER = JdkInternals.field(Phaser.class.getName() + "$QNode", "phaser");
+    private static final VarHandle PHASE = JdkInternals.field(Phaser.class.getName() + "$QNode", "phase");
 
     private static final List<Offer> OFFERS = new ArrayList<>();
 

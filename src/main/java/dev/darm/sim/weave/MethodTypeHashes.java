@@ -34,9 +34,9 @@ final class MethodTypeHashes {
 
     @SuppressWarnings("unchecked")
     MethodTypeHashes() {
-        table = (Set<MethodType>) ThreadValues.hidden(MethodType.class, "internTable", null);
-        Object keys = ThreadValues.hidden(table.getClass(), "map", table);
-        entries = (Map<Reference<MethodType>, ?>) ThreadValues.hidden(keys.getClass(), "map", keys);
+        table = (Set<MethodType>) JdkInternals.hidden(MethodType.class, "internTable", null);
+        Object keys = JdkInternals.hidden(table.getClass(), "map", table);
+        entries = (Map<Reference<MethodType>, ?>) JdkInternals.hidden(keys.getClass(), "map", keys);
     }
 
     /**

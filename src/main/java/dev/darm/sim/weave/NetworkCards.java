@@ -83,7 +83,7 @@ final class NetworkCards {
 
     private static <T> T made(Class<T> type) {
         try {
-            return type.cast(ThreadValues.within(type)
+            return type.cast(JdkInternals.within(type)
                     .findConstructor(type, MethodType.methodType(void.class))
                     .invoke());
         } catch (Throwable e) {
@@ -92,6 +92,6 @@ final class NetworkCards {
     }
 
     private static void set(Object of, String field, Object value) {
-        ThreadValues.field(of.getClass().getName(), field).set(of, value);
+        JdkInternals.field(of.getClass().getName(), field).set(of, value);
     }
 }

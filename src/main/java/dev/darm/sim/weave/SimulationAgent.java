@@ -30,7 +30,7 @@ public final class SimulationAgent {
     public static void premain(@Nullable String arguments, Instrumentation instrumentation)
             throws ReflectiveOperationException {
         Optional<ClassFileTransformer> also = also(arguments == null ? "" : arguments);
-        ThreadValues.install(instrumentation);
+        JdkInternals.install(instrumentation);
         weave(instrumentation, null);
         also.ifPresent(instrumentation::addTransformer);
         loaded = true;
@@ -44,7 +44,7 @@ public final class SimulationAgent {
             System.err.println("darm: the program was built anew since " + jar + " was made; give the command again");
             System.exit(70);
         }
-        ThreadValues.install(instrumentation);
+        JdkInternals.install(instrumentation);
         if (!Boolean.getBoolean(REHEARSAL))
             weave(instrumentation, jar.getFileName().toString());
         loaded = true;
