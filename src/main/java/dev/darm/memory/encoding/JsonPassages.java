@@ -52,6 +52,8 @@ final class JsonPassages {
             reading.values(parser);
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
+            // the objects before may be records, which are read only of a whole file
+            if (reading.passages.isEmpty()) reading = new JsonPassages(uri);
             reading.bad(line, "not JSON from here on: " + e.getOriginalMessage());
         } catch (IOException e) {
             throw new UncheckedIOException("text in memory can be read", e);

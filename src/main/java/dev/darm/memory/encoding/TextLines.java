@@ -9,10 +9,11 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Reads a stream as lines of UTF-8 and refuses what is no text, before it has cost memory: never more than one line over
- * the limit is held. Lines end at LF or CRLF; other control characters become spaces; a byte order mark is dropped.
+ * the limit is held. Lines end at LF, CRLF or CR, which Excel's "CSV (Macintosh)" has; the colours of a terminal and a byte order mark are dropped, and other control characters become spaces.
  */
 final class TextLines {
 
@@ -28,6 +29,9 @@ final class TextLines {
     /** More control characters than one in this many, tabs and line ends apart, and it is no text. */
     private static final int CONTROL_SHARE = 50;
 
+    /** How a terminal is told to colour text or to clear a line: SGR and EL of ECMA-48. */
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;:]{0,40}+[mK]");
+
     private final DocumentReader.Limits limits;
     private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     private final List<String> lines = new ArrayList<>();
@@ -35,6 +39,9 @@ final class TextLines {
     private long bytes;
     private long characters;
     private long controls;
+
+    /** How many CR came last. Before an LF they end one line together, for programs that write CRLF as text double the CR. */
+    private int returns;
 
     private TextLines(DocumentReader.Limits limits) {
         this.limits = limits;
@@ -54,11 +61,15 @@ final class TextLines {
         int from = 0;
         for (int i = 0; i < length; i++) {
             byte b = buffer[i];
-            if (b == 0) throw new Refused("line " + (lines.size() + 1) + " holds a NUL byte: not a text file");
-            if (b != '\n') continue;
+            if (b != '\r' && b != '\n') {
+                for (; returns > 0; returns--) finish();
+                if (b == 0) throw new Refused("line " + (lines.size() + 1) + " holds a NUL byte: not a text file");
+                continue;
+            }
             append(buffer, from, i);
-            finish();
             from = i + 1;
+            returns = b == '\r' ? returns + 1 : 0;
+            if (b == '\n') finish();
         }
         append(buffer, from, length);
         if (bytes > limits.maxDocumentBytes())
@@ -80,8 +91,7 @@ final class TextLines {
         }
         line.reset();
         if (lines.isEmpty() && text.startsWith("\uFEFF")) text = text.substring(1);
-        if (text.endsWith("\r")) text = text.substring(0, text.length() - 1);
-        lines.add(withoutControls(text));
+        lines.add(withoutControls(COLOUR.matcher(text).replaceAll("")));
     }
 
     private String withoutControls(String text) {
@@ -90,7 +100,7 @@ final class TextLines {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= ' ' && c != 0x7F || c == '\t') continue;
-            if (c != '\f' && c != '\r') controls++;
+            if (c != '\f') controls++;
             if (clean == null) clean = new StringBuilder(text);
             clean.setCharAt(i, ' ');
         }

@@ -85,6 +85,33 @@ class DocumentReaderTest {
     }
 
     @Test
+    void everyKindOfLineEndGivesTheSamePassages() {
+        for (String end : List.of("\r", "\r\n", "\r\r\n")) {
+            String notes = "# Guide\n\nFirst line\nsecond line.\n\n\nThe last line.\n";
+            String table = "Item,Room\nLadder,Garage\nPump,Cellar";
+
+            assertThat(passages("a.md", notes.replace("\n", end))).isEqualTo(passages("a.md", notes));
+            assertThat(passages("a.csv", table.replace("\n", end))).isEqualTo(passages("a.csv", table));
+        }
+    }
+
+    @Test
+    void theColoursOfATerminalAreNoText() {
+        assertThat(passages("a.md", "The pool is \u001B[1;32monline\u001B[0m\u001B[K again."))
+                .containsExactly(passage(1, "", "The pool is online again."));
+    }
+
+    @Test
+    void aListOfRecordsThatIsNoJsonIsRefusedForThatAndNotForItsRecords() {
+        String text = "[\n{\"name\": \"one\", \"port\": 1},\n{\"name\": \"two\", \"port\": 2},\n]";
+
+        assertThat(DocumentReader.read("a.json", text, Optional.empty()))
+                .isInstanceOfSatisfying(
+                        DocumentReader.Unreadable.class,
+                        refusal -> assertThat(refusal.reason()).startsWith("line 4 is left out: not JSON"));
+    }
+
+    @Test
     void listsTablesAndCodeAreOnePassageEach() {
         String text = """
                 - one
