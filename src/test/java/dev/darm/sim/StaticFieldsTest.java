@@ -209,6 +209,54 @@ class StaticFieldsTest {
         assertThat(till.getMethod("since").invoke(null)).isEqualTo(0L);
     }
 
+    /** None of those that write has a static field of its own. */
+    private static final String WRITTEN_BY_OTHERS = """
+            public class Stock {
+                public static void open(String name) {
+                    Roles.role = name;
+                    new Crate();
+                    new Barrel();
+                    Item.made++;
+                    Roles.Inner.count();
+                }
+
+                public static String look() { return Roles.role + " " + Item.made + " " + Roles.counted; }
+            }
+
+            class Roles {
+                static String role;
+                static long counted;
+
+                static class Inner { static void count() { counted++; } }
+            }
+
+            class Item { static int made; }
+
+            class Crate extends Item { Crate() { made++; } }
+
+            class Barrel extends Item { Barrel() { made++; } }
+            """;
+
+    @Test
+    void aFieldBelongsToEachProcessWhicheverClassWritesItAndByWhicheverName() throws Exception {
+        Class<?> stock = compiled("Stock", WRITTEN_BY_OTHERS);
+        Method look = stock.getMethod("look");
+        for (int again = 0; again < 2; again++) {
+            ClusterPlan plan = SimulatedCluster.named("stocks");
+            for (String node : List.of("n1", "n2"))
+                plan.program(node, none -> {
+                    ActorSystem.create(Behaviors.empty(), "stocks", local());
+                    stock.getMethod("open", String.class).invoke(null, node);
+                });
+            try (SimulatedCluster cluster = plan.start()) {
+                cluster.run(Duration.ofSeconds(1));
+                for (String node : List.of("n1", "n2", "n1"))
+                    assertThat(looked(cluster, node, look)).isEqualTo(node + " 3 1");
+                assertThat(look.invoke(null)).isEqualTo("null 0 0");
+            }
+        }
+    }
+
     private static final String TIMES = """
             public class Since {
                 static final String KEPT = java.time.LocalDateTime.now() + " " + new java.util.Date().getTime() + " "

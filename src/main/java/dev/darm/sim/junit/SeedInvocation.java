@@ -6,6 +6,10 @@ import dev.darm.sim.SimulatedCluster;
 import dev.darm.sim.engine.Engine;
 import dev.darm.sim.seed.SeedList;
 import dev.darm.sim.seed.Seeds;
+import dev.darm.sim.trace.Checkpoints.Steps;
+import dev.darm.sim.trace.Comparison;
+import dev.darm.sim.trace.Divergence;
+import dev.darm.sim.trace.RunSnapshot;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +53,9 @@ final class SeedInvocation
     /** The traces of this run, once it is over. */
     private String traces = "";
 
+    /** The last events of its clusters, from its end until that of a second run; null where none follows. */
+    private @Nullable List<RunSnapshot> kept;
+
     /** The first of two runs that must be the same. */
     private final @Nullable SeedInvocation first;
 
@@ -67,6 +74,7 @@ final class SeedInvocation
 
     /** A second run, which fails when it is not the same as this one. */
     SeedInvocation again() {
+        kept = List.of();
         return new SeedInvocation(seed, order, scenario, until, this);
     }
 
@@ -117,12 +125,30 @@ final class SeedInvocation
             throw failed(context, e);
         } finally {
             traces = trace();
+            if (kept != null)
+                kept = clusters.stream().map(SimulatedCluster::snapshot).toList();
         }
         if (first != null && !first.traces.equals(traces))
             throw failed(context, new AssertionError("""
                     the same seed ran otherwise before, with trace %s. Something outlives a run that the simulator does not \
                     set back, such as a static collection, or is different each time, such as a file that the test \
-                    writes""".formatted(first.traces)));
+                    writes.%s""".formatted(first.traces, difference(first.kept))));
+    }
+
+    /** Where the first cluster that differs does so, behind a line break; empty where that is not known. */
+    private String difference(@Nullable List<RunSnapshot> before) {
+        for (int at = 0; before != null && at < Math.min(before.size(), clusters.size()); at++)
+            switch (Comparison.of(before.get(at), clusters.get(at).snapshot())) {
+                case Comparison.Same _ -> {}
+                case Comparison.Found(Divergence found) -> {
+                    return "\n" + found.text();
+                }
+                case Comparison.Within(Steps steps) -> {
+                    return "\nThe runs part between the steps %d and %d. To see the event, end the test sooner, or keep more events with plan.recorder(new TraceRecorder(1_000_000))."
+                            .formatted(steps.from(), steps.to());
+                }
+            }
+        return "";
     }
 
     @Override
@@ -131,6 +157,7 @@ final class SeedInvocation
             context.publishReportEntry(Map.of("seed", Long.toString(seed), "trace", trace()));
         clusters.forEach(SimulatedCluster::close);
         clusters.clear();
+        if (first != null) first.kept = null;
     }
 
     private SeedFailed failed(ExtensionContext context, Throwable cause) {

@@ -4,6 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /** The constant pool of a class file, as far as redirection needs it (JVM specification, §4.4). */
 final class ConstantPool {
@@ -103,15 +104,26 @@ final class ConstantPool {
      * @param numbers whether only an {@code int} or a {@code long} counts
      */
     boolean hasStatics(boolean numbers) {
+        return hasField(field -> {
+            int type = at[u2(field + 4)];
+            return (u2(field) & (ClassFile.ACC_STATIC | ClassFile.ACC_FINAL)) == ClassFile.ACC_STATIC
+                    && (!numbers || u2(type + 1) == 1 && (bytes[type + 3] == 'I' || bytes[type + 3] == 'J'));
+        });
+    }
+
+    /** Whether the class itself has a field whose name is the entry {@code utf8}. */
+    boolean declares(int utf8) {
+        return hasField(field -> u2(field + 2) == utf8);
+    }
+
+    /** @param such is given where each field begins */
+    private boolean hasField(IntPredicate such) {
         int here = end + 6;
         here += 2 + 2 * u2(here);
         int fields = u2(here);
         here += 2;
         for (int i = 0; i < fields; i++) {
-            int type = at[u2(here + 4)];
-            if ((u2(here) & (ClassFile.ACC_STATIC | ClassFile.ACC_FINAL)) == ClassFile.ACC_STATIC
-                    && (!numbers || u2(type + 1) == 1 && (bytes[type + 3] == 'I' || bytes[type + 3] == 'J')))
-                return true;
+            if (such.test(here)) return true;
             int attributes = u2(here + 6);
             here += 8;
             for (int j = 0; j < attributes; j++) here += 6 + (u2(here + 2) << 16) + u2(here + 4);

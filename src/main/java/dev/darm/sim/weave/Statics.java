@@ -2,9 +2,11 @@ package dev.darm.sim.weave;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,9 @@ public final class Statics {
     private static final StackWalker STACK = StackWalker.getInstance();
     private static final Map<Name, Written> WRITTEN = new LinkedHashMap<>();
 
+    /** As they were written: a field has a name by each class that inherits it, and must be exchanged only once. */
+    private static final Set<Name> NAMED = new HashSet<>();
+
     /** Whether any of those written belongs to each process by itself. */
     private static volatile boolean exchanged;
 
@@ -56,20 +61,28 @@ public final class Statics {
         if (here == null) return;
         Name name = new Name(owner.getName(), field);
         synchronized (WRITTEN) {
-            if (WRITTEN.containsKey(name) || isInitialised(owner.getName())) return;
+            if (NAMED.contains(name) || isInitialised(owner.getName())) return;
             try {
                 Field found = find(owner, field);
                 // made by a tool such as CGLIB, in a method that the initialiser calls: never written again
-                if (Modifier.isFinal(found.getModifiers())) return;
+                if (Modifier.isFinal(found.getModifiers())
+                        || isInitialised(found.getDeclaringClass().getName())) return;
                 found.setAccessible(true);
                 boolean ofProcess = Origin.of(found.getDeclaringClass()) == Origin.APPLICATION;
-                WRITTEN.put(name, new Written(found, ofProcess));
+                WRITTEN.putIfAbsent(
+                        new Name(found.getDeclaringClass().getName(), field), new Written(found, ofProcess));
+                NAMED.add(name);
                 exchanged |= ofProcess;
             } catch (ReflectiveOperationException | RuntimeException e) {
                 throw here.leak("the static field " + owner.getName() + "." + field
                         + ", which outlives the run and cannot be set back (" + e + ")");
             }
         }
+    }
+
+    /** The same where a test writes what is no number: only a field of the application counts, for the test may keep what it likes in its own. */
+    public static void writingFromATest(Class<?> owner, String field) {
+        if (WorldThread.here() != null && Origin.of(owner) == Origin.APPLICATION) writing(owner, field);
     }
 
     /** Whether a method writes that the initialiser of {@code type} calls, as in each Scala object that is an {@code App}: the field has its first value from there. */
@@ -136,6 +149,7 @@ public final class Statics {
                 }
             }
             WRITTEN.clear();
+            NAMED.clear();
             exchanged = false;
             current = OUTSIDE;
         }

@@ -96,9 +96,6 @@ final class Weaver implements ClassFileTransformer {
             Set.of("akka/io/TcpManager", "akka/io/UdpManager", "akka/io/UdpConnectedManager");
 
     private static final ClassDesc KEPT = ClassDesc.of("dev.darm.sim.weave.Kept");
-    private static final ClassDesc STATICS = ClassDesc.of("dev.darm.sim.weave.Statics");
-    private static final MethodTypeDesc NAMED =
-            MethodTypeDesc.of(CD_void, ConstantDescs.CD_Class, ConstantDescs.CD_String);
 
     /** Keeps what it has read of the classes' parents, which new stack map frames need. */
     private static final ClassFile CLASS_FILE = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
@@ -182,7 +179,7 @@ final class Weaver implements ClassFileTransformer {
         if (wovenJar != null && Origin.path(domain).endsWith(wovenJar)) return null;
         ClassLoader outer = Heirs.weaveFor(loader);
         try {
-            if (name.equals(LOGGER)) return weave(name, bytes, false);
+            if (name.equals(LOGGER)) return weave(name, bytes, Origin.LIBRARY);
             Origin origin = Origin.of(name, domain);
             boolean application = origin == Origin.APPLICATION;
             boolean foreign = origin == Origin.TESTS || application && !name.startsWith("dev/darm/");
@@ -192,7 +189,7 @@ final class Weaver implements ClassFileTransformer {
                 redirected =
                         ReadJournals.weave(CLASS_FILE, OwnInitialisers.weave(CLASS_FILE, loader, name, redirected));
             if (redirected != pool.bytes) pool = new ConstantPool(redirected);
-            byte[] woven = needsCode(name, pool, application) ? weave(name, redirected, application) : redirected;
+            byte[] woven = needsCode(name, pool, origin) ? weave(name, redirected, origin) : redirected;
             if (MonitorEntries.any(pool)) woven = MonitorEntries.weave(woven);
             // DARM's own loops are known to end, and some of them are all that its speed rests on
             if (foreign && LoopTurns.any(pool)) woven = LoopTurns.weave(woven);
@@ -213,15 +210,15 @@ final class Weaver implements ClassFileTransformer {
         Runtime.getRuntime().halt(70);
     }
 
-    private static boolean needsCode(String name, ConstantPool pool, boolean application) {
+    private static boolean needsCode(String name, ConstantPool pool, Origin origin) {
         if (name.equals(GLOBAL_CONTEXT) || Hooks.any(name) || IO.contains(name)) return true;
         return pool.mentions(SOUGHT, Instances.NAMES)
                 || Heirs.any(pool)
-                || pool.hasStatics(!application)
-                || application && pool.mentions(CLOCKS, SoughtNames.NONE);
+                || StaticWrites.any(pool, origin)
+                || origin == Origin.APPLICATION && pool.mentions(CLOCKS, SoughtNames.NONE);
     }
 
-    private static byte[] weave(String name, byte[] bytes, boolean application) {
+    private static byte[] weave(String name, byte[] bytes, Origin origin) {
         ClassModel model = CLASS_FILE.parse(bytes);
         if (name.equals(GLOBAL_CONTEXT))
             return CLASS_FILE.transformClass(
@@ -252,12 +249,9 @@ final class Weaver implements ClassFileTransformer {
             // an older class cannot name a class by a constant
             boolean numbers = !once
                     && model.majorVersion() >= ClassFile.JAVA_5_VERSION
-                    && (application || !called.endsWith("$lzycompute"));
+                    && (origin == Origin.APPLICATION || !called.endsWith("$lzycompute"));
             boolean concerned = hook != null
-                    || method.code()
-                            .orElseThrow()
-                            .elementStream()
-                            .anyMatch(e -> concerns(e, once, numbers, application));
+                    || method.code().orElseThrow().elementStream().anyMatch(e -> concerns(e, once, numbers, origin));
             if (!concerned) {
                 builder.with(method);
                 return;
@@ -265,8 +259,8 @@ final class Weaver implements ClassFileTransformer {
             any[0] = true;
             builder.transformMethod(
                     method,
-                    MethodTransform.transformingCode(new Rewriting(
-                            hook, once, numbers, extendsRandom, application, name, new int[1], new int[1])));
+                    MethodTransform.transformingCode(
+                            new Rewriting(hook, once, numbers, extendsRandom, origin, name, new int[1], new int[1])));
         };
         boolean future = parent.equals("java/util/concurrent/CompletableFuture")
                 && model.methods().stream()
@@ -316,7 +310,8 @@ final class Weaver implements ClassFileTransformer {
         });
     }
 
-    private static boolean concerns(CodeElement element, boolean once, boolean numbers, boolean application) {
+    private static boolean concerns(CodeElement element, boolean once, boolean numbers, Origin origin) {
+        boolean application = origin == Origin.APPLICATION;
         return switch (element) {
             case InvokeInstruction call when isWithinAkka(call) -> false;
             case InvokeInstruction call ->
@@ -332,7 +327,7 @@ final class Weaver implements ClassFileTransformer {
                         || isNewSecureRandom(call);
             case InvokeDynamicInstruction lambda -> References.any(lambda);
             case NewObjectInstruction made -> made.className().asInternalName().equals("java/security/SecureRandom");
-            case FieldInstruction field -> numbers && isWritten(field, application);
+            case FieldInstruction field -> numbers && StaticWrites.is(field, origin);
             default -> element instanceof LoadConstantInstruction load && isManager(load);
         };
     }
@@ -448,20 +443,6 @@ final class Weaver implements ClassFileTransformer {
         });
     }
 
-    /**
-     * Whether a static field is written: any of the application, of a library a number; but for what tools add. By a {@code bitmap$} Scala knows which lazy values are
-     * there, so it goes with them, and a library keeps both.
-     */
-    private static boolean isWritten(FieldInstruction field, boolean application) {
-        String type = field.type().stringValue();
-        String name = field.name().stringValue();
-        return field.opcode() == Opcode.PUTSTATIC
-                && (application
-                        || field.owner().name().equalsString(Databases.SEEDED_ONCE)
-                        || (type.equals("I") || type.equals("J")) && !name.startsWith("bitmap$"))
-                && !name.startsWith("$");
-    }
-
     /** Whether a class that is being initialised asks for chance or the time, and so keeps it. */
     private static boolean isKept(InvokeInstruction call, boolean application) {
         String owner = call.owner().asInternalName();
@@ -486,7 +467,7 @@ final class Weaver implements ClassFileTransformer {
             boolean once,
             boolean numbers,
             boolean extendsRandom,
-            boolean application,
+            Origin origin,
             String type,
             int[] kept,
             int[] unmade)
@@ -499,6 +480,7 @@ final class Weaver implements ClassFileTransformer {
 
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
+            boolean application = origin == Origin.APPLICATION;
             switch (element) {
                 case InvokeInstruction call
                 when hook == Hook.MAILBOX && call.name().equalsString("processAllSystemMessages") ->
@@ -578,11 +560,7 @@ final class Weaver implements ClassFileTransformer {
                             .invokestatic(LEAKS, "refuse", MethodTypeDesc.of(CD_void, ConstantDescs.CD_String))
                             .with(call);
                 case FieldInstruction field
-                when numbers && isWritten(field, application) ->
-                    code.ldc(field.owner().asSymbol())
-                            .ldc(field.name().stringValue())
-                            .invokestatic(STATICS, "writing", NAMED)
-                            .with(field);
+                when numbers && StaticWrites.is(field, origin) -> StaticWrites.announce(code, field, origin);
                 case LoadConstantInstruction load
                 when isManager(load) ->
                     code.with(load)

@@ -132,7 +132,8 @@ class SimulatedAnnotationTest {
         assertThat(changed.failures)
                 .singleElement()
                 .asString()
-                .contains("seed 3", "the same seed ran otherwise before, with trace ", "a static collection");
+                .contains("seed 3", "the same seed ran otherwise before, with trace ", "a static collection")
+                .contains("The first step that differs is ");
     }
 
     @Test
