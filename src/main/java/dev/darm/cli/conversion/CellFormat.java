@@ -5,10 +5,15 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoublePredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The meaning that a format of Excel gives a number (ECMA-376, part 1, 18.8.31): a day, a time, a share, an amount with its unit. It is
@@ -41,6 +46,12 @@ final class CellFormat {
     private static final Pattern NO_DIGIT =
             Pattern.compile("\"([^\"]*)\"|\\\\(.)|\\[\\$([^]-]*)[^]]*]|\\[(?![hmsHMS]+])[^]]*]|[_*].|(\\p{Sc})");
 
+    private static final Pattern CONDITION = Pattern.compile("\\[(<[=>]?|>=?|=)(-?\\d{1,20}(?:\\.\\d{1,20})?)]");
+    private static final Pattern SIGN = Pattern.compile("[-(\u2212]");
+
+    /** A fourth is for text. */
+    private static final int SECTIONS = 3;
+
     private static final LocalDate DAY_0 = LocalDate.of(1899, 12, 30);
     private static final LocalDate DAY_0_OF_1904 = LocalDate.of(1904, 1, 1);
 
@@ -63,12 +74,26 @@ final class CellFormat {
 
     private final boolean pads;
 
-    /** @param code such as {@code #,##0.00 "kg"}; of several parts that for positive numbers counts */
+    /** Whether it writes a minus or brackets, as the section for negative numbers mostly does. */
+    private final boolean signed;
+
+    /** For which numbers this section holds, where it says so. */
+    private final Optional<DoublePredicate> condition;
+
+    /** The sections behind the first. */
+    private final List<CellFormat> others;
+
+    /** @param code such as {@code #,##0.00 "kg"}, with up to three sections: for positive numbers, negative ones and zero, or each behind its condition */
     CellFormat(String code) {
+        this(code, 1);
+    }
+
+    private CellFormat(String code, int section) {
         StringBuilder digits = new StringBuilder();
         StringBuilder[] words = {new StringBuilder(), new StringBuilder()};
         Matcher other = NO_DIGIT.matcher(code);
-        for (int at = 0; at < code.length() && code.charAt(at) != ';'; ) {
+        int at = 0;
+        while (at < code.length() && code.charAt(at) != ';') {
             if (!other.region(at, code.length()).lookingAt()) {
                 digits.append(code.charAt(at++));
                 continue;
@@ -84,6 +109,21 @@ final class CellFormat {
         places = pattern.replaceAll("[^0#?.,]", "");
         // a postal code or a telephone number
         pads = places.matches("0[0#]*,*");
+        signed = SIGN.matcher(words[0] + pattern).find() || words[1].toString().matches(".*-\\s*");
+        condition = condition(code.substring(0, at));
+        others = new ArrayList<>();
+        if (at < code.length() && section < SECTIONS) {
+            others.add(new CellFormat(code.substring(at + 1), section + 1));
+            others.addAll(others.getFirst().others);
+        }
+    }
+
+    private static Optional<DoublePredicate> condition(String section) {
+        Matcher written = CONDITION.matcher(section);
+        if (!written.find()) return Optional.empty();
+        String signs = written.group(1);
+        double bound = Double.parseDouble(written.group(2));
+        return Optional.of(number -> signs.contains(number < bound ? "<" : number > bound ? ">" : "="));
     }
 
     static CellFormat builtIn(int number) {
@@ -94,9 +134,35 @@ final class CellFormat {
     /** @param from1904 whether the file counts days from 1904, as those of old Macs do */
     String shown(double number, boolean from1904) {
         if (!Double.isFinite(number)) return "";
+        if (condition.isPresent())
+            return Stream.concat(Stream.of(this), others.stream())
+                    .filter(one ->
+                            one.condition.map(holds -> holds.test(number)).orElse(true))
+                    .findFirst()
+                    .orElseGet(() -> builtIn(0))
+                    .bySection(number, from1904);
+        int own = number < 0 ? 0 : 1;
+        // a colour, brackets or a dash for nothing say no more than the number; "Dr" beside "Cr" does
+        if (number > 0
+                || number < 0 && letters().isEmpty()
+                || own >= others.size()
+                || !others.get(own).hasOtherWordsThan(this))
+            return pattern.isEmpty() && number <= 0 && !letters().isEmpty() ? "" : bySection(number, from1904);
+        CellFormat section = others.get(own);
+        return section.bySection(section.signed ? number : Math.abs(number), from1904);
+    }
+
+    private boolean hasOtherWordsThan(CellFormat other) {
+        return !letters().isEmpty() && !letters().equals(other.letters());
+    }
+
+    private String letters() {
+        return (before + behind).replaceAll("\\P{L}", "");
+    }
+
+    private String bySection(double number, boolean from1904) {
         if (isTime && Math.abs(number) <= LAST_DAY) return (number < 0 ? "-" : "") + time(Math.abs(number), from1904);
-        // only words, which depend on the sign
-        if (pattern.isEmpty() && before.chars().anyMatch(Character::isLetter)) return number > 0 ? before.strip() : "";
+        if (pattern.isEmpty() && !letters().isEmpty()) return before.strip();
         BigDecimal value = new BigDecimal(number, DIGITS);
         if (pattern.contains("%")) value = value.movePointRight(2);
         String digits = places;
@@ -107,7 +173,9 @@ final class CellFormat {
                 rounds ? rounded(value, digits) : value.stripTrailingZeros().toPlainString();
         String sign = text.startsWith("-") ? "-" : "";
         return sign
-                + before
+                + (sign.isEmpty() && !before.equals("(")
+                        ? before
+                        : SIGN.matcher(before).replaceFirst(""))
                 + text.substring(sign.length())
                 + (pattern.contains("%") ? " %" : "")
                 + (behind.isEmpty() ? "" : " " + behind);

@@ -73,6 +73,20 @@ class SpreadsheetsTest {
             ~0#" "##" "##~           | 61234               | 061234
             ~"Yes";;"No"~            | 1                   | Yes
             [h]:mm                   | 1.5                 | 36:00
+            ~"Yes";;"No"~            | 0                   | No
+            ~"Yes";;"No"~            | -1                  | ~~
+            ~0.00" Cr";0.00" Dr"~    | -50                 | 50.00 Dr
+            ~"Profit "0;"Loss "0~    | -7                  | Loss 7
+            ~0" Euro";\\-0" EUR"~    | -7                  | -7 EUR
+            ~0" kg";(0" kg");"-"~    | -7                  | -7 kg
+            ~0" kg";(0" kg");"-"~    | 0                   | 0 kg
+            ~0;-0;"free"~            | 0                   | free
+            ~[>=1000000]0.0,," MB";[>=1000]0.0," kB";0" B"~ | 2500 | 2.5 kB
+            ~[>=1000000]0.0,," MB";[>=1000]0.0," kB";0" B"~ | 500  | 500 B
+            ~[=1]0" day";0" days"~   | 3                   | 3 days
+            ~0;[Red]0" EUR"~         | -13                 | -13
+            ~[<=9999999]###\\-####;\\(###\\)\\ ###\\-####~ | 5551234567 | 5551234567
+            ~[>100]0," k"~           | 7                   | 7
             """)
     void aNumberIsWhatItsFormatMakesOfIt(String code, double number, String shown) {
         assertThat(new CellFormat(code).shown(number, false)).isEqualTo(shown);
