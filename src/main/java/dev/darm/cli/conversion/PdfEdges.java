@@ -18,6 +18,7 @@ final class PdfEdges {
             "(?i)\\W*(?:page|seite|p\\.|página|pagina)?\\s*(?:\\d{1,4}|[ivxlc]{1,7})(?:\\s*(?:/|of|von|de|di|sur)\\s*\\d{1,4})?[^\\w,;]*");
     private static final Pattern FIRST_OR_LAST_NUMBER = Pattern.compile("^\\W*(\\d{1,4})\\b|\\b(\\d{1,4})\\W*$");
 
+    private static final Pattern NUMBERED = Pattern.compile("\\d++\\.\\d*+ \\p{L}");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
     /** Running titles stand in the outermost lines of a page. */
@@ -43,7 +44,10 @@ final class PdfEdges {
     private final Map<Integer, List<PdfLine>> edges = new TreeMap<>();
     private final Map<Integer, Integer> offsets = new HashMap<>();
 
+    private final double bodySize;
+
     private PdfEdges(List<PdfLine> lines) {
+        bodySize = PdfLayout.mostUsed(lines);
         for (PdfLine line : lines)
             pages.computeIfAbsent(line.page(), none -> new ArrayList<>()).add(line);
         pages.forEach((number, page) -> {
@@ -81,7 +85,6 @@ final class PdfEdges {
      * as large as those that were told by their words. Larger letters than the text's are a heading, as on slides.
      */
     private List<PdfLine> changing(List<PdfLine> lines, Set<PdfLine> running) {
-        double bodySize = PdfLayout.mostUsed(lines);
         double usual = usualGap(lines);
         Map<String, List<PdfLine>> byPlace = new HashMap<>();
         for (int i = 0; i + 1 < lines.size(); i++) {
@@ -104,12 +107,14 @@ final class PdfEdges {
 
     private boolean runs(PdfLine line) {
         if (PAGE_NUMBER.matcher(line.text()).matches()) return true;
-        if (edges.size() <= 2) return false;
+        if (edges.size() <= 2 || PdfLayout.isAnItem(line)) return false;
         for (int page = line.page() - NEAR_PAGES; page <= line.page() + NEAR_PAGES; page++)
             for (PdfLine other : edges.getOrDefault(page, List.of()))
                 if (page != line.page() && repeats(line, other)) return true;
-        // with a number that goes up with the pages: a chapter's title on its only page
-        return !isWithinAParagraph(line)
+        // with a number that goes up with the pages: a chapter's title on its only page, but not its heading
+        return line.size() <= bodySize * PdfLayout.LARGER
+                && !(line.bold() && NUMBERED.matcher(line.text()).lookingAt())
+                && !isWithinAParagraph(line)
                 && offsets(line).stream().anyMatch(offset -> offsets.getOrDefault(offset, 0) * 3 > edges.size());
     }
 

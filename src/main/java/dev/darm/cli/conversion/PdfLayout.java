@@ -1,5 +1,6 @@
 package dev.darm.cli.conversion;
 
+import dev.darm.memory.encoding.CommonWords;
 import dev.darm.memory.encoding.PageMarks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,9 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The lines of printed pages as Markdown. Lines become paragraphs again, words that were parted at a line's end one word;
@@ -37,10 +42,17 @@ final class PdfLayout {
 
     private static final Pattern CAPITALS = Pattern.compile("\\p{Lu}[\\p{Lu} ,&'-]{2,60}");
 
+    /** Letters that are more than so many times as large as those of the text are a heading's. */
+    static final double LARGER = 1.12;
+
     private static final int LONGEST_HEADING = 160;
     private static final int PROSE = 12;
+    private static final int SYLLABLE = 3;
     private static final int DEEPEST_HEADING = 4;
     private static final int DEEPEST_INDENT = 40;
+
+    /** In sizes of a letter, from a bullet to that of an item within its own. */
+    private static final int WIDEST_STEP = 5;
 
     private final List<PdfLine> lines;
     private final double bodySize;
@@ -65,24 +77,65 @@ final class PdfLayout {
     /** The page that was named last. */
     private int named;
 
-    private PdfLayout(List<PdfLine> lines) {
+    /** The {@linkplain PdfTaggedTable tagged tables}, by the index of the line behind them. */
+    private final TreeMap<Integer, List<PdfTaggedTable>> tagged = new TreeMap<>();
+
+    /** Where the bullets stand of the item that was read last, and of those above it; the outermost first. */
+    private final List<Double> bullets = new ArrayList<>();
+
+    /** All words that stand within lines. */
+    private final Set<String> whole = new HashSet<>();
+
+    private PdfLayout(List<PdfLine> lines, double bodySize) {
         this.lines = lines;
-        this.bodySize = mostUsed(lines);
+        this.bodySize = bodySize;
         this.usualGap = usualGap();
         this.rightEdge = rightEdge();
         this.headingSizes = headingSizes();
         this.tables = PdfTable.in(lines);
+        boolean parted = false;
         for (PdfLine line : lines) {
+            List<String> words = List.of(line.text().split("\\P{L}++"));
+            int from = parted ? 1 : 0;
+            parted = line.text().endsWith("-") || line.text().endsWith("\u2010");
+            words.stream()
+                    .limit(Math.max(0, words.size() - (parted ? 1 : 0)))
+                    .skip(from)
+                    .forEach(whole::add);
             Matcher compound = COMPOUND.matcher(line.text());
             while (compound.find()) compounds.add(compound.group().toLowerCase(Locale.ROOT));
         }
     }
 
-    static String markdown(List<PdfLine> lines) {
-        List<PdfLine> kept = PdfContents.removed(PdfEdges.removed(lines));
-        if (kept.isEmpty()) return "";
-        if (isTyped(kept)) kept = kept.stream().map(PdfLine::asText).toList();
-        return new PdfLayout(kept).run();
+    /**
+     * @param drawn all lines, in the order of the file
+     * @param tagged the tables that its tags describe, with their lines
+     */
+    static String markdown(List<PdfLine> drawn, List<PdfTaggedTable> tagged) {
+        Map<Integer, List<PdfLine>> pages = drawn.stream().collect(Collectors.groupingBy(PdfLine::page));
+        Map<PdfLine, PdfTaggedTable> inTables = new HashMap<>();
+        for (PdfTaggedTable table : tagged)
+            if (table.isSound(pages)) table.lines().forEach(line -> inTables.put(line, table));
+        List<PdfLine> kept = PdfContents.removed(PdfEdges.removed(PdfOrder.of(
+                drawn.stream().filter(line -> !inTables.containsKey(line)).toList())));
+        if (!kept.isEmpty() && isTyped(kept))
+            kept = kept.stream().map(PdfLine::asText).toList();
+        List<PdfLine> ofTables = drawn.stream().filter(inTables::containsKey).toList();
+        PdfLayout layout = new PdfLayout(
+                kept, mostUsed(Stream.concat(kept.stream(), ofTables.stream()).toList()));
+        ofTables.stream().map(inTables::get).distinct().forEach(layout::place);
+        return layout.run();
+    }
+
+    /** Nothing stands beside it, so it goes before the first line that is lower. */
+    private void place(PdfTaggedTable table) {
+        PdfLine top = table.lines().getFirst();
+        int behind = 0;
+        while (behind < lines.size()
+                && (lines.get(behind).page() < top.page()
+                        || lines.get(behind).page() == top.page()
+                                && lines.get(behind).y() < top.y())) behind++;
+        tagged.computeIfAbsent(behind, _ -> new ArrayList<>()).add(table);
     }
 
     /** Whether a whole document is in letters of one width without being a program, as receipts and old letters are. */
@@ -133,13 +186,18 @@ final class PdfLayout {
 
     private List<Double> headingSizes() {
         TreeSet<Double> sizes = new TreeSet<>();
-        for (PdfLine line : lines) if (line.size() > bodySize * 1.12 && speaks(line.text())) sizes.add(line.size());
+        for (PdfLine line : lines) if (line.size() > bodySize * LARGER && speaks(line.text())) sizes.add(line.size());
         // running text may be larger than the small print beside it
         sizes.removeIf(size -> lines.stream()
                         .filter(line -> line.size() == size && line.words() >= PROSE && PdfRows.goesOn(line.text()))
                         .count()
                 > 1);
         return List.copyOf(sizes.descendingSet());
+    }
+
+    /** Whether it begins with a bullet. */
+    static boolean isAnItem(PdfLine line) {
+        return BULLET.matcher(line.text()).find();
     }
 
     private static boolean speaks(String text) {
@@ -151,6 +209,7 @@ final class PdfLayout {
     private String run() {
         int i = 0;
         while (i < lines.size()) {
+            taggedUpTo(i);
             int behind = table(i);
             if (behind == i) behind = code(i);
             int level = behind == i ? level(i) : 0;
@@ -162,9 +221,20 @@ final class PdfLayout {
             }
             i = behind;
         }
+        taggedUpTo(i);
         close();
         notes();
         return String.join("\n\n", blocks);
+    }
+
+    private void taggedUpTo(int i) {
+        while (!tagged.isEmpty() && tagged.firstKey() <= i)
+            for (PdfTaggedTable table : tagged.pollFirstEntry().getValue()) {
+                close();
+                int page = table.lines().getFirst().page();
+                blocks.add(on(page, table.markdown()));
+                if (table.lines().getLast().page() != page) named = 0;
+            }
     }
 
     private int table(int i) {
@@ -228,6 +298,7 @@ final class PdfLayout {
         PdfLine line = lines.get(i);
         String text = line.text();
         if (text.length() > LONGEST_HEADING || !speaks(text) || PdfEntries.hasValue(line)) return 0;
+        if (isAnItem(line)) return 0;
         if (line.cells().size() > 2 || i > 0 && PdfRows.goesOn(text) && PdfEntries.hasValue(lines.get(i - 1))) return 0;
         int rank = headingSizes.indexOf(line.size());
         if (rank >= 0) return isLargePrint(i) ? 0 : Math.min(DEEPEST_HEADING, rank + 1);
@@ -300,13 +371,26 @@ final class PdfLayout {
             if (bullet || number || !continuesOverPage(i)) close();
         }
         if (bullet) {
-            mark = "- ";
+            mark = "  ".repeat(depth(i)) + "- ";
             text = BULLET.matcher(text).replaceFirst("");
         } else if (number) {
             mark = text.substring(0, text.indexOf(' ') + 1);
             text = text.substring(mark.length());
         }
         append(lines.get(i).page(), text);
+    }
+
+    /** Within how many items the one stands that begins with line {@code i}. */
+    private int depth(int i) {
+        double left = lines.get(i).left();
+        if (blocks.isEmpty() || !blocks.getLast().startsWith("- ")) bullets.clear();
+        boolean elsewhere = i > 0 && !follows(i);
+        // the next page or column may have another margin
+        if (elsewhere && bullets.stream().noneMatch(outer -> Math.abs(outer - left) < bodySize / 4)) bullets.clear();
+        bullets.removeIf(outer -> outer > left - bodySize * 0.8);
+        if (!bullets.isEmpty() && left - bullets.getLast() > bodySize * WIDEST_STEP) bullets.clear();
+        bullets.add(left);
+        return bullets.size() - 1;
     }
 
     private boolean goesOnWithANumber(int i) {
@@ -403,9 +487,21 @@ final class PdfLayout {
         int to = 0;
         while (to < line.length() && Character.isLetter(line.charAt(to))) to++;
         String word = text.substring(from, end) + "-" + line.substring(0, to);
-        boolean parted = Character.isLowerCase(line.charAt(0)) && !compounds.contains(word.toLowerCase(Locale.ROOT));
+        boolean between = areTwoWords(text.substring(from, end), line.substring(0, to));
+        boolean parted =
+                Character.isLowerCase(line.charAt(0)) && !between && !compounds.contains(word.toLowerCase(Locale.ROOT));
         if (parted) text.setLength(end);
         text.append(line);
+    }
+
+    /** Browsers and word processors mostly part no words, and break a line at a hyphen that is there: "long-" and "term", but not "with-" and "out". */
+    private boolean areTwoWords(String first, String second) {
+        Predicate<String> known = word -> whole.contains(word) || CommonWords.has(word.toLowerCase(Locale.ROOT));
+        return first.length() > SYLLABLE
+                && second.length() > SYLLABLE
+                && known.test(first)
+                && known.test(second)
+                && !known.test(first + second);
     }
 
     /** Whether {@code line} ends a web address that stands in brackets; without them its end cannot be told. */
@@ -421,10 +517,8 @@ final class PdfLayout {
                 parts[at] = on(
                         openPages.get(at), at > 0 || mark.isEmpty() ? MarkdownText.line(parts[at]) : mark + parts[at]);
             String block = String.join("\n", parts);
-            boolean goesOn = !mark.isEmpty()
-                    && !blocks.isEmpty()
-                    && blocks.getLast().startsWith(mark.substring(0, 1))
-                    && mark.equals("- ");
+            boolean goesOn =
+                    mark.endsWith("- ") && !blocks.isEmpty() && blocks.getLast().startsWith("- ");
             if (goesOn) blocks.set(blocks.size() - 1, blocks.getLast() + "\n" + block);
             else blocks.add(block);
         }

@@ -8,26 +8,34 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.text.Bidi;
 import java.text.Normalizer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.cos.COSDictionary;
+import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.io.IOUtils;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDFontDescriptor;
+import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.pdfbox.text.TextPosition;
+import org.jspecify.annotations.Nullable;
 
 /** A PDF as Markdown: its lines with place, size and weight, which {@link PdfLayout} makes paragraphs and headings. */
 final class PdfMarkdown {
@@ -39,13 +47,14 @@ final class PdfMarkdown {
         try (PDDocument document =
                 Loader.loadPDF(file.toFile(), "", null, null, IOUtils.createMemoryOnlyStreamCache())) {
             if (!printFields(document)) out.pass(new Omission(Omission.Kind.FORM, ""));
-            Lines lines = new Lines();
+            PdfTags tags = PdfTags.of(document);
+            Lines lines = new Lines(tags);
             lines.writeText(document, Writer.nullWriter());
             if (lines.found.isEmpty())
                 throw new NotConverted(
                         "it holds no text, perhaps pictures of pages; let a program for text recognition read it first");
             for (int page : pictured(document, lines.found)) out.pass(new Omission(Omission.Kind.PICTURED_PAGE, page));
-            String body = PdfLayout.markdown(PdfOrder.of(lines.found));
+            String body = PdfLayout.markdown(lines.found, tags.tables());
             boolean titled = body.startsWith("# ") || body.contains("\n# ");
             out.markdown("", titled ? FrontMatter.NONE : FrontMatter.title(title(document)), body);
         } catch (InvalidPasswordException e) {
@@ -100,17 +109,70 @@ final class PdfMarkdown {
         private final List<Word> words = new ArrayList<>();
         private final List<TextPosition> signs = new ArrayList<>();
         private Set<TextPosition> struck = Set.of();
+        private @Nullable PdfDrawing drawing;
         private double height = 1;
 
         /** Whether the line is at its end, unless a denominator comes. */
         private boolean broken;
 
-        Lines() {
+        private final PdfTags tags;
+
+        /** For each marked content that is open, where its text stands in a table. */
+        private final Deque<Optional<PdfTags.Place>> marked = new ArrayDeque<>();
+
+        /** Of the letters of this page that stand in a table. */
+        private final Map<TextPosition, PdfTags.Place> places = new IdentityHashMap<>();
+
+        /** Those in which the words of this line stand. */
+        private final Set<Optional<PdfTaggedTable>> tables = new HashSet<>();
+
+        /** How many forms are being drawn. */
+        private int forms;
+
+        Lines(PdfTags tags) {
+            this.tags = tags;
             setAverageCharTolerance(WORD_GAP);
         }
 
         @Override
+        public void beginMarkedContentSequence(COSName tag, @Nullable COSDictionary properties) {
+            super.beginMarkedContentSequence(tag, properties);
+            marked.push(
+                    forms == 0 && properties != null && properties.containsKey(COSName.MCID)
+                            ? tags.at(getCurrentPage(), properties.getInt(COSName.MCID))
+                            : place());
+        }
+
+        @Override
+        public void endMarkedContentSequence() {
+            super.endMarkedContentSequence();
+            if (!marked.isEmpty()) marked.pop();
+        }
+
+        @Override
+        public void showForm(PDFormXObject form) throws IOException {
+            forms++;
+            try {
+                super.showForm(form);
+            } finally {
+                forms--;
+            }
+        }
+
+        private Optional<PdfTags.Place> place() {
+            return marked.isEmpty() ? Optional.empty() : marked.getFirst();
+        }
+
+        @Override
+        protected void processTextPosition(TextPosition letter) {
+            place().ifPresent(place -> places.put(letter, place));
+            super.processTextPosition(letter);
+        }
+
+        @Override
         protected void startPage(PDPage page) {
+            marked.clear();
+            places.clear();
             height = Math.max(1, page.getCropBox().getHeight());
             if (page.getRotation() % 180 != 0)
                 height = Math.max(1, page.getCropBox().getWidth());
@@ -118,7 +180,8 @@ final class PdfMarkdown {
 
         @Override
         protected void writePage() throws IOException {
-            struck = PdfStrikes.among(getCurrentPage(), getCharactersByArticle());
+            drawing = PdfDrawing.on(getCurrentPage());
+            struck = PdfStrikes.among(drawing.strokes(), getCharactersByArticle());
             super.writePage();
         }
 
@@ -128,6 +191,8 @@ final class PdfMarkdown {
             if (broken && isDenominator(text, positions)) {
                 Word upper = words.removeLast();
                 words.add(new Word(upper.left(), upper.right(), upper.text() + "/" + text));
+                if (places.get(positions.getFirst()) instanceof PdfTags.Place place)
+                    place.paragraph().appendText("/" + text);
                 broken = false;
                 return;
             }
@@ -135,7 +200,7 @@ final class PdfMarkdown {
             signs.addAll(positions);
             // the library has put a script that runs to the left in its order
             if (Bidi.requiresBidi(text.toCharArray(), 0, text.length())) {
-                words.add(new Word(positions.getFirst().getXDirAdj(), end(positions.getLast()), text.strip()));
+                add(positions, text.strip());
                 return;
             }
             int from = 0;
@@ -166,13 +231,21 @@ final class PdfMarkdown {
                     word.append(
                             LIGATURE.matcher(text).find() ? Normalizer.normalize(text, Normalizer.Form.NFKC) : text);
             }
-            if (!word.isEmpty()) words.add(new Word(first.getXDirAdj(), end(letters.getLast()), word.toString()));
+            if (!word.isEmpty()) add(letters, word.toString());
             else if (struck.contains(first) && !words.isEmpty()) {
                 // the gap that it leaves parts no columns
                 Word before = words.getLast();
                 if (first.getXDirAdj() - before.right() < size(first))
                     words.set(words.size() - 1, new Word(before.left(), end(letters.getLast()), before.text()));
             }
+        }
+
+        private void add(List<TextPosition> letters, String word) {
+            words.add(new Word(letters.getFirst().getXDirAdj(), end(letters.getLast()), word));
+            PdfTags.Place place = places.get(letters.getFirst());
+            tables.add(Optional.ofNullable(place).map(PdfTags.Place::table));
+            if (place != null)
+                place.table().add(place.paragraph(), words.getLast(), isBold(letters.getFirst()), getCurrentPageNo());
         }
 
         /** Whether {@code sign} is smaller and higher than the one with which its word begins. */
@@ -222,6 +295,11 @@ final class PdfMarkdown {
                         .mapToDouble(Lines::size)
                         .max()
                         .orElse(size(first));
+                double left = words.getFirst().left();
+                if (drawing != null && drawing.hasBulletBefore(first))
+                    words.addFirst(new Word(left - size, left - size / 2, "\u2022"));
+                else if (isARing(first))
+                    words.set(0, new Word(left, words.getFirst().right(), "\u2022"));
                 List<Cell> cells = PdfLine.cells(words, size);
                 found.add(new PdfLine(
                         getCurrentPageNo(),
@@ -233,10 +311,28 @@ final class PdfMarkdown {
                         mostly(Letters::bold),
                         mostly(Letters::fixed),
                         cells));
+                for (Optional<PdfTaggedTable> table : tables)
+                    table.ifPresent(one -> one.add(found.getLast(), tables.size() == 1));
             }
             words.clear();
             signs.clear();
+            tables.clear();
             broken = false;
+        }
+
+        /** Word's bullet for the second level is an "o" in Courier. */
+        private boolean isARing(TextPosition first) {
+            return words.size() > 1
+                    && words.getFirst().text().equals("o")
+                    && first.getFont() != null
+                    && fonts.computeIfAbsent(first.getFont(), Letters::of).fixed()
+                    && !mostly(Letters::fixed)
+                    && words.get(1).left() - words.getFirst().right() > size(first) / 2;
+        }
+
+        private boolean isBold(TextPosition letter) {
+            return letter.getFont() != null
+                    && fonts.computeIfAbsent(letter.getFont(), Letters::of).bold();
         }
 
         private boolean mostly(Predicate<Letters> kind) {

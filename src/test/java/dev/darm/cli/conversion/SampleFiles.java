@@ -44,11 +44,11 @@ public final class SampleFiles {
     }
 
     static String printed(List<PdfLine> lines) {
-        return withoutPages(PdfLayout.markdown(lines));
+        return withoutPages(PdfLayout.markdown(lines, List.of()));
     }
 
     /** {@code markdown} as it would be if it all stood on one page without a number. */
-    private static String withoutPages(String markdown) {
+    static String withoutPages(String markdown) {
         return markdown.replaceAll("(?m)^<!-- page \\d+ -->\n", "")
                 .replaceAll("(?<!\n)\n(?=\\p{Ll}.*<!-- page)", " ")
                 .replaceAll("<!-- page \\d+ -->", "");
