@@ -57,20 +57,30 @@ final class CsvRecords {
                 .toArray()[Math.min(LOOKED_AT, rows.size()) / 2];
         for (;
                 rows.get(at).filled() < widest
+                        && (rows.get(at).filled() < 2 || secondHead(rows, at).isEmpty())
                         && (rows.get(at).filled() < 2
                                 || 2 * rows.get(at).filled() < widest
                                 || rows.get(at).cells().size() < usual);
                 at++)
             values.add(new Value.Scalar(
                     rows.get(at).line(), String.join(" ", rows.get(at).cells())));
+        Optional<List<String>> joined = secondHead(rows, at);
+        if (joined.isPresent()) at++;
         List<String> head =
-                TableLines.namesColumns(rows.get(at).cells()) ? rows.get(at++).cells() : List.of();
+                joined.isPresent() || TableLines.namesColumns(rows.get(at).cells())
+                        ? joined.orElse(rows.get(at).cells())
+                        : List.of();
+        if (!head.isEmpty()) at++;
         for (; at < rows.size(); at++)
             if (!head.isEmpty() && headsAnotherTable(rows, at, head))
                 head = rows.get(at).cells();
             else values.add(record(head, rows.get(at)));
         PassagesRead read = RecordPassages.of(uri, values);
         return Optional.of(read.badLines().isEmpty() ? read.and(all.broken()) : read);
+    }
+
+    private static Optional<List<String>> secondHead(List<Row> rows, int at) {
+        return SecondHead.in(rows.stream().skip(at).limit(3).map(Row::cells).toList());
     }
 
     /** Whether the row at {@code at} stands behind an empty line, has names in another number of columns than {@code head}, and has amounts right below it: reports have several tables in one file. */

@@ -76,7 +76,7 @@ record HeadFields(List<String> lines, Optional<LocalDate> day) {
             Optional<LocalDate> day = Optional.empty();
             if (field.matches()) day = day(field);
             else if (++read == 1 && !line.startsWith("= ")) break;
-            else if (read == 3 && revision.matches()) day = day(revision.group("day"));
+            else if (read == 3 && revision.matches()) day = NoteDate.ofField(revision.group("day"));
             if (day.isPresent()) return day;
         }
         return Optional.empty();
@@ -89,12 +89,6 @@ record HeadFields(List<String> lines, Optional<LocalDate> day) {
     }
 
     private static Optional<LocalDate> day(Matcher field) {
-        return OF_A_DAY.matcher(field.group("key")).matches() ? day(value(field)) : Optional.empty();
-    }
-
-    /** CVS writes "2026/03/04", and proposals "04-Mar-2026". */
-    private static Optional<LocalDate> day(String value) {
-        return NoteDate.said(
-                value.replaceFirst("^(\\d{4})/(\\d\\d)/", "$1-$2-").replaceFirst("-(\\p{L}{3,10})-", " $1 "));
+        return OF_A_DAY.matcher(field.group("key")).matches() ? NoteDate.ofField(value(field)) : Optional.empty();
     }
 }

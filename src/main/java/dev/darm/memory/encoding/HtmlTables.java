@@ -84,10 +84,11 @@ final class HtmlTables {
         if (rows.isEmpty()) return List.of();
         boolean headed = isHeaded(table, rows) && (rows.getFirst().size() > 2 || next(lower(table), "<th", 0) >= 0);
         String caption = caption(table).map(words -> words + ": ").orElse("");
+        Optional<List<String>> joined = SecondHead.in(rows);
+        List<String> heads = joined.orElse(headed ? rows.getFirst() : List.of());
         return rows.stream()
-                .skip(headed ? 1 : 0)
-                .map(row -> TableLines.asItem(headed ? rows.getFirst() : List.of(), row)
-                        .replaceFirst("^- ", "- " + Matcher.quoteReplacement(caption)))
+                .skip(joined.isPresent() ? 2 : headed ? 1 : 0)
+                .map(row -> TableLines.asItem(heads, row).replaceFirst("^- ", "- " + Matcher.quoteReplacement(caption)))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,7 +57,52 @@ final class LogLines {
     private static final Pattern OF_THE_QUEUE =
             Pattern.compile("(?i)q[-+?]|[-+]q|ack \\S{1,40}|\\S{1,40} has (?:joined|left) [#&]\\S{1,60}");
 
+    /** The mark of an item, and the link by which a page lets each line be cited. */
+    private static final Pattern BEFORE_THE_TIME = Pattern.compile("^(?:[-*+] |\\d{1,6}\\. )?(?:# )?");
+
+    /** A message, what somebody does, or who came and went. */
+    private static final Pattern OF_IRC =
+            Pattern.compile("\\[?\\d\\d?:\\d\\d(?::\\d\\d)?]? (?:<[^<>\\s]{1,40}>|\\*{1,3}|-!-|-->|<--)(?: |$)");
+
+    /** The lines that mIRC adds itself, and the notices of a server. */
+    private static final Pattern OF_MIRC = Pattern.compile(
+            "Session (?:Start|Ident|Close|Time): |\\[[\\d:]{4,8}] (?:#\\S++ (?:url is|created on) |-[^\\s-]\\S*- )");
+
+    private static final Literals OF_A_LISTED_LINE = Literals.of("<", "&lt;", "*", "-!-", "-->", "session ", "] ");
+
     private LogLines() {}
+
+    /** The lines from {@code from} on, without marks, as far as they are a log that a web page shows with an item or a paragraph for each; none where it is no such log. */
+    static List<String> listed(List<String> lines, int from) {
+        // each line of what was no such log would look at all behind it again
+        int before = BlockMarks.beforeBlank(lines, from);
+        if (before < from
+                && asLogged(lines.get(before)).isPresent()
+                && !lines.get(before).isBlank()) return List.of();
+        List<String> log = new ArrayList<>();
+        for (int at = from; at < lines.size(); at++) {
+            String line = lines.get(at);
+            // the lines of one paragraph are read as that, with their marks
+            if (at > from
+                    && !line.isBlank()
+                    && BlockMarks.listMark(line) == 0
+                    && !lines.get(at - 1).isBlank()) return List.of();
+            Optional<String> logged = asLogged(line);
+            if (logged.isEmpty()) break;
+            log.add(logged.get());
+        }
+        return log;
+    }
+
+    /** Blank where the line says nothing, and empty where it is none of a log. */
+    private static Optional<String> asLogged(String line) {
+        if (line.isBlank()) return Optional.of("");
+        if (line.length() > LONGEST || line.indexOf(':') < 0 || !OF_A_LISTED_LINE.in(line)) return Optional.empty();
+        String plain =
+                BEFORE_THE_TIME.matcher(MarkdownInline.plain(line).strip()).replaceFirst("");
+        if (OF_MIRC.matcher(plain).lookingAt()) return Optional.of("");
+        return Optional.of(plain).filter(words -> OF_IRC.matcher(words).lookingAt());
+    }
 
     /** As many lines as {@code written}; those of another text stay as they are. */
     static List<String> plain(List<String> written) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 final class LooseItems {
 
     private static final int LONGEST_LINE = 600;
+    private static final int FEWEST_WORDS = 5;
 
     /** "Cancelled, not needed any more". */
     private static final Pattern BEHIND_A_VERDICT = Pattern.compile("[,;:(]| [-\u2013] ");
@@ -41,6 +42,10 @@ final class LooseItems {
 
     private static final Pattern STEP = Pattern.compile("\\d{1,2}[.)] .{3,200}[\\p{L}\\p{N})`]\\.?\\s*+");
 
+    private static final Pattern BREAKS_OFF =
+            Pattern.compile("\\S \\S++ (?:by|of|to|with|for|upon|through|if|are|is|be|includes?|must|shall"
+                    + "|durch|bei|\u00FCber|f\u00FCr|von|wenn|sind|ist|par|de|sont|si|por)\\s*+$");
+
     private LooseItems() {}
 
     /** {@code passage} with a full stop behind each definition that has no verb, where there is no heading: it would be lost. */
@@ -51,7 +56,30 @@ final class LooseItems {
         String text = DEFINITION
                 .matcher(passage.text())
                 .replaceAll(one -> Assertion.states(one.group().substring(2)) ? "$0" : "$0.");
+        if (OuterItems.isPlain(passage)) text = withClosedItems(text);
         return text.equals(passage.text()) || text.length() > Passage.MAX_CHARS ? passage : passage.withText(text);
+    }
+
+    /** The same for each item of some length that states nothing by its words: without a heading it would complete nothing, as "Ada working on the pump" does below one. */
+    private static String withClosedItems(String text) {
+        List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
+        List<PassageBlocks.Block> blocks = PassageBlocks.of(text, 0);
+        for (int at = 0; at < blocks.size(); at++) {
+            if (!(blocks.get(at) instanceof PassageBlocks.Item item)) break;
+            String words = item.text().toString();
+            boolean heads = at + 1 < blocks.size()
+                    && blocks.get(at + 1) instanceof PassageBlocks.Item next
+                    && !next.parents().isEmpty();
+            if (item.parents().isEmpty()
+                    && !heads
+                    && Assertion.words(words).size() >= FEWEST_WORDS
+                    && Character.isLetterOrDigit(words.charAt(words.length() - 1))
+                    && ClaimExtractor.isFragment(item, false))
+                lines.set(
+                        OuterItems.lastLine(item),
+                        lines.get(OuterItems.lastLine(item)).stripTrailing() + ".");
+        }
+        return String.join("\n", lines);
     }
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
@@ -62,6 +90,10 @@ final class LooseItems {
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
             if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
+            if (isOpenBeforeItems(lines, at)) {
+                line = line.stripTrailing() + ":";
+                lines.set(at, line);
+            }
             if (BlockMarks.listMark(line) > 0) lettered(lines, at + 1);
             else if (line.stripTrailing().endsWith(":")) address(lines, BlockMarks.behindBlank(lines, at + 1));
             if (STEP.matcher(line).matches()) command(lines, at);
@@ -71,6 +103,21 @@ final class LooseItems {
             if (BlockMarks.listMark(line) == 0) fields(lines, at, items);
             else takeVerdict(lines, at, items);
         }
+    }
+
+    /** Whether the sentence on the line {@code at} breaks off, and the list below goes on with it: statutes set no colon behind "Membership ends by". */
+    private static boolean isOpenBeforeItems(List<String> lines, int at) {
+        String line = lines.get(at);
+        int next = BlockMarks.behindBlank(lines, at + 1);
+        if (next == lines.size()
+                || BlockMarks.listMark(lines.get(next)) == 0
+                || BlockMarks.listMark(line) > 0 && BlockMarks.indent(lines.get(next)) <= BlockMarks.indent(line) + 1
+                || BlockMarks.heading(line).isPresent()
+                || !BREAKS_OFF.matcher(line).find()) return false;
+        String item = Suppositions.words(lines.get(next));
+        return item.endsWith(",")
+                || item.endsWith(";")
+                || !item.isEmpty() && Character.isLowerCase(item.charAt(0)) && !Assertion.states(item);
     }
 
     /** A numbered step leads in the command right below it, with a colon or without: under its heading alone that would not say what it is for. */

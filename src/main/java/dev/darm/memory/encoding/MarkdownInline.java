@@ -28,6 +28,9 @@ final class MarkdownInline {
             picture pre q s small source span strike strong sub summary sup svg table tbody td tfoot th thead tr tt u ul var video
             """);
     /** Tags around what is struck out, or is no text: the words under a picture name it. */
+    private static final Pattern STRUCK_BY_STYLE =
+            Pattern.compile("text-decoration(?:-line)?: ?[\\w ]{0,20}line-through");
+
     private static final Set<String> STRIKING = Set.of("del", "s", "strike", "figcaption", "script", "style");
 
     /** The numbers of sources behind a sentence or a clause, "tall.[1][2]": they would join it to the next. */
@@ -263,6 +266,13 @@ final class MarkdownInline {
         }
         Matcher footnote = FOOTNOTE.matcher(text).region(at, text.length());
         if (footnote.lookingAt()) return footnote.end();
+        int close = inside.contains("line-through")
+                ? text.indexOf("</" + name + ">", end, Math.min(text.length(), end + LONGEST_SPAN))
+                : -1;
+        if (close >= 0 && STRUCK_BY_STYLE.matcher(inside).find()) {
+            keepLineBreaks(at, close);
+            return close;
+        }
         if (STRIKING.contains(name)) strike(!inside.startsWith("/"));
         if (name.equals("br")) out.append(' ');
         keepLineBreaks(at, end);

@@ -62,7 +62,7 @@ final class MarkdownLines {
      */
     static List<String> stripped(List<String> source, TreeMap<Integer, String> callOuts) {
         TreeMap<Integer, String> toggles = new TreeMap<>(Map.of(-1, ""));
-        NestedFences fences = NestedFences.of(NoteMarks.withNamedBlocks(source));
+        NestedFences fences = NestedFences.of(NoteMarks.withNamedBlocks(CodeBehindLists.fenced(source)));
         List<String> lines = withoutMarks(
                 HtmlBlocks.plain(HtmlTables.plain(Toggles.plain(fences.lines(), toggles))), fences.quoted(), callOuts);
         // behind a call-out the title of the toggle around it holds again

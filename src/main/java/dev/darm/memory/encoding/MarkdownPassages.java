@@ -31,9 +31,6 @@ final class MarkdownPassages {
     private static final Pattern PICTURES =
             Pattern.compile("(?:\\s*+\\[?!\\[[^]]*+][(\\[][^])]*+[])](?:][(\\[][^])]*+[])])?){1,20}\\s*+");
 
-    private static final Pattern ANCHOR =
-            Pattern.compile("\\s*(?:[-*+]|\\d{1,3}[.)])\\s+\\[[^\\]]{1,300}]\\(#[^)]{0,300}\\)\\s*");
-
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\w{2,8}://|\\d{1,3}\\.\\d|~?/\\w+/|\\\\\\\\)[^\\s`]{3,200}");
 
@@ -42,7 +39,6 @@ final class MarkdownPassages {
     private static final int MAX_HEADING_CHARS = 500;
     private static final int SHORT_LIST_CHARS = 2000;
     private static final int SHORT_CODE_LINES = 5;
-    private static final int INDENT = 2;
 
     private static final int LONGEST_NAME = 80;
 
@@ -152,6 +148,8 @@ final class MarkdownPassages {
             return captioned(at + 1);
         }
         if (table(at)) return captioned(table(at, tableEnd(at)));
+        List<String> log = LogLines.listed(lines, at);
+        if (!log.isEmpty() && chat(log, at)) return captioned(at + log.size());
         if (BlockMarks.listMark(line) > 0) return captioned(items(at));
         return paragraph(at);
     }
@@ -171,7 +169,7 @@ final class MarkdownPassages {
     }
 
     private int code(int at) {
-        int end = fenceEnd(at);
+        int end = BlockEnds.fenceEnd(lines, at);
         boolean mayBeAnExample = end - at <= ChatPassages.LONG_LOG && (leadIn.isPresent() || isBehindASentence(at));
         if (end - at > SHORT_CODE_LINES && !mayBeAnExample && chat(at + 1, end - 1)) return end;
         boolean brief = end - at <= SHORT_CODE_LINES;
@@ -221,17 +219,15 @@ final class MarkdownPassages {
 
     /** Reads the lines as a chat that was pasted, if they are one. */
     private boolean chat(int from, int to) {
-        Optional<List<String>> messages = ChatPassages.pasted(lines.subList(from, to));
+        return chat(lines.subList(from, to), from);
+    }
+
+    private boolean chat(List<String> written, int from) {
+        Optional<List<String>> messages = ChatPassages.pasted(written);
         if (messages.isPresent()) releaseLeadIn();
         messages.ifPresent(all -> passages.addAll(
                 ChatPassages.within(uri, all, from + 1, date.under(path(from)).day())));
         return messages.isPresent();
-    }
-
-    private int fenceEnd(int at) {
-        String fence = lines.get(at).strip().substring(0, 3);
-        for (int i = at + 1; i < lines.size(); i++) if (lines.get(i).strip().startsWith(fence)) return i + 1;
-        return lines.size();
     }
 
     private boolean table(int at) {
@@ -284,14 +280,14 @@ final class MarkdownPassages {
 
     private int items(int at) {
         List<Integer> items = new ArrayList<>();
-        int end = listEnd(at, items);
+        int end = BlockEnds.listEnd(lines, at, items);
         // an outline that hangs on the line above it is no code, nor are items of words
         int margin = BlockMarks.indent(lines.get(at));
         if (margin < INSET
                 || lines.get(at).charAt(0) == '\t'
                 || PlainPassages.isProse(name(at))
                 || at > 0 && !lines.get(at - 1).isBlank()) outdent(at, end, margin);
-        if (onlyAnchors(at, end)) {
+        if (BlockEnds.onlyAnchors(lines, at, end)) {
             leadIn = Optional.empty();
             return end;
         }
@@ -318,7 +314,7 @@ final class MarkdownPassages {
     private boolean hasHeadings(int from, int to) {
         int at = from;
         while (at < to && headingOf(at).isEmpty())
-            at = BlockMarks.fence(lines.get(at)).isPresent() ? fenceEnd(at) : at + 1;
+            at = BlockMarks.fence(lines.get(at)).isPresent() ? BlockEnds.fenceEnd(lines, at) : at + 1;
         return at < to;
     }
 
@@ -337,7 +333,7 @@ final class MarkdownPassages {
         Optional<BlockMarks.Heading> heading = headingOf(from);
         int child = from + 1;
         while (child < to && BlockMarks.listMark(lines.get(child)) == 0)
-            child = BlockMarks.fence(lines.get(child)).isPresent() ? fenceEnd(child) : child + 1;
+            child = BlockMarks.fence(lines.get(child)).isPresent() ? BlockEnds.fenceEnd(lines, child) : child + 1;
         String text = cleaned(from, to);
         boolean divided = child < to && (text.length() > Passage.MAX_CHARS || hasHeadings(child, to));
         if (depth >= DEEPEST || heading.isEmpty() && !divided) {
@@ -416,45 +412,6 @@ final class MarkdownPassages {
         while (at < to) at = inner.block(at);
         inner.releaseLeadIn();
         passages.addAll(inner.passages);
-    }
-
-    /** Whether the list is a table of contents: each line a link to a heading. */
-    private boolean onlyAnchors(int from, int to) {
-        return lines.subList(from, to).stream()
-                .allMatch(line -> line.isBlank() || ANCHOR.matcher(line).matches());
-    }
-
-    /** The index behind the list that starts at {@code at}; collects where its outermost items start. */
-    private int listEnd(int at, List<Integer> items) {
-        int margin = BlockMarks.indent(lines.get(at));
-        int i = at;
-        while (i < lines.size()) {
-            String line = lines.get(i);
-            if (line.isBlank()) {
-                int next = behindBlank(lines, i);
-                if (next == lines.size() || !continues(lines.get(next), margin)) return i;
-                i = next;
-            } else if (BlockMarks.fence(line).isPresent()) {
-                if (BlockMarks.indent(line) <= margin) return i;
-                i = fenceEnd(i);
-            } else if (BlockMarks.heading(line).isPresent()
-                    || BlockMarks.rule(line)
-                    || BlockMarks.labelsNextList(lines, i)) {
-                return i;
-            } else {
-                boolean marked = BlockMarks.listMark(line) > 0;
-                if (marked && margin >= INSET && BlockMarks.indent(line) < margin - 1) return i;
-                if (marked && BlockMarks.indent(line) <= margin + 1) items.add(i);
-                i++;
-            }
-        }
-        return i;
-    }
-
-    /** Whether a list goes on with {@code line} behind a blank one. */
-    private static boolean continues(String line, int margin) {
-        if (BlockMarks.rule(line)) return false;
-        return BlockMarks.listMark(line) > 0 || BlockMarks.indent(line) >= margin + INDENT;
     }
 
     private int paragraph(int at) {
@@ -567,7 +524,7 @@ final class MarkdownPassages {
         int at = from;
         while (at < to) {
             boolean fence = BlockMarks.fence(lines.get(at)).isPresent();
-            int end = fence ? Math.min(to, fenceEnd(at)) : at + 1;
+            int end = fence ? Math.min(to, BlockEnds.fenceEnd(lines, at)) : at + 1;
             while (!fence && end < to && !BlockMarks.fence(lines.get(end)).isPresent()) end++;
             String text = String.join("\n", lines.subList(at, end));
             blocks.add(fence ? text : MarkdownInline.plain(text));

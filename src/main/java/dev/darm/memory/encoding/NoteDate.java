@@ -28,7 +28,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern DATE = Pattern.compile("(?<!\\d)(\\d{4})[-_.]?(\\d{2})[-_.]?(\\d{2})(?!\\d)");
 
     private static final Pattern YEAR_LAST =
-            Pattern.compile("(?<![\\dv]|\\d[-_.])(\\d\\d)([-_.])(\\d\\d)\\2(\\d{4})(?![-_.]?\\d)");
+            Pattern.compile("(?<![\\dv]|\\d[-_./])(\\d\\d?)([-_./])(\\d\\d?)\\2(\\d{4})(?![-_./]?\\d)");
+
+    /** Also as CVS and Jekyll write it: "2026/03/04", "2026-3-4". */
+    private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/.])(\\d\\d?)\\2(\\d\\d?)(?!\\d)");
 
     /** A figure behind one letter or two is a version or a quarter, and letters behind a figure may be the "st" of "1st". */
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[-_.]|(?<=\\p{L}{3})(?=\\d)|(?<=\\d)(?=\\p{L}{3})");
@@ -70,8 +73,8 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static final Pattern MEETING =
             Pattern.compile("(?i)\\b(?:(?<!\\d )minutes|meeting notes|protokoll|compte[- ]rendu|acta)\\b");
 
-    private static final Pattern DATE_FIELD =
-            Pattern.compile("(?i)(?:[-*] )?[*_]{0,2}(?:date|datum|fecha)[*_]{0,2} ?:[*_]{0,2}");
+    private static final Pattern DATE_FIELD = Pattern.compile(
+            "(?i)(?:[-*] )?[*_]{0,2}(?:(?:meeting )?date(?: of (?:the )?meeting| (?:and|&) time|/time)?|datum|fecha)[*_]{0,2} ?:[*_]{0,2}");
 
     private static final Pattern UNRELEASED =
             Pattern.compile("(?i)\\[?(?:unreleased|not yet released|(?:upcoming|next) (?:release|version))\\b");
@@ -181,6 +184,19 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
         return in(text).or(() -> inWords(text));
     }
 
+    /** The day that is the {@code value} of a field, perhaps with a time; empty also where day and month cannot be told apart, as in "03/04/2026". */
+    static Optional<LocalDate> ofField(String value) {
+        Matcher figures = YEAR_FIRST.matcher(value);
+        if (figures.lookingAt())
+            return day(figures.group(1), Integer.parseInt(figures.group(3)), Integer.parseInt(figures.group(4)));
+        // proposals write "04-Mar-2026"
+        return said(value.replaceFirst("-(\\p{L}{3,10})-", " $1 ")).or(() -> yearLast(value));
+    }
+
+    private static Optional<LocalDate> day(String year, int month, int day) {
+        return in(String.format(Locale.ROOT, "%s-%02d-%02d", year, month, day));
+    }
+
     /** The day of the week tells that two figures are a year of this century: "Tues 10 Apr 18". */
     private static Optional<LocalDate> withShortYear(String heading) {
         Matcher date = SHORT_YEAR.matcher(heading);
@@ -192,7 +208,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     private static Optional<LocalDate> dateField(String line) {
         Matcher field = DATE_FIELD.matcher(line);
-        return field.lookingAt() ? said(line.substring(field.end())) : Optional.empty();
+        return field.lookingAt() ? ofField(line.substring(field.end()).strip()) : Optional.empty();
     }
 
     private static Optional<LocalDate> dateline(String line) {
@@ -219,10 +235,9 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
         MatchResult date = found.getFirst();
         int one = Integer.parseInt(date.group(1));
         int two = Integer.parseInt(date.group(3));
-        if (date.group(2).equals(".") && two <= MONTHS.size())
-            return in("%s-%s-%s".formatted(date.group(4), date.group(3), date.group(1)));
+        if (date.group(2).equals(".") && two <= MONTHS.size()) return day(date.group(4), two, one);
         if (one != two && Math.max(one, two) <= MONTHS.size()) return Optional.empty();
-        return in(String.format(Locale.ROOT, "%s-%02d-%02d", date.group(4), Math.min(one, two), Math.max(one, two)));
+        return day(date.group(4), Math.min(one, two), Math.max(one, two));
     }
 
     /** The one date in {@code text}, as {@code 2026-03-04}, {@code 2026_03_04} or {@code 20260304}. */

@@ -1,6 +1,5 @@
 package dev.darm.memory.encoding;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -43,6 +42,11 @@ record NoteFacts(
             Pattern.compile("weight: [\\d.,]+ ?\\p{L}+|color: [\\p{L} ]+|language: \\p{L}{4,}");
 
     private static final Set<String> DATES = StopWords.words("date created created_at created-at");
+
+    /** They date a note that has none of those. When something was published is often said of a book that the note is on. */
+    private static final Pattern OTHER_DATES =
+            Pattern.compile("(?:meeting|creation|pub|post)[ _-]?date|date[ _-]created|created ?(?:at|on)|datum|fecha");
+
     private static final Pattern FIELD = Pattern.compile("([\\p{L}_][\\p{L}\\p{N} _-]{0,58}?)(?::| =)\\h+(\\S.*)");
     private static final Pattern OF_A_BLOCK = Pattern.compile("[a-z_][\\w-]{0,58}(?::| =)(?:\\s|$)|\\s*+- |\\s+\\S");
     private static final Pattern ANY_FIELD = Pattern.compile("\\s*+[^\\s:=]++(?: [^\\s:=]++){0,2} ?[:=]");
@@ -50,6 +54,7 @@ record NoteFacts(
     private static final Pattern COMMENTED = Pattern.compile("(\"[^\"]*+\"|'[^']*+'|(?![\"']).*?)(?:^| ++)# ");
     private static final Pattern STAMP =
             Pattern.compile("[Dd]ate: \\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\S*+\\s*+");
+    private static final Pattern YEAR = Pattern.compile("(?<!\\d)(?:19|20)\\d\\d(?!\\d)");
     private static final int LONGEST_FIELD = 1000;
 
     /** Seconds or milliseconds, as Dendron writes them, from 2001 to 2033: with a 2 in front the figures would rather be a date and an hour. */
@@ -123,12 +128,13 @@ record NoteFacts(
                 || Assertion.closed(block.getFirst())) return Optional.empty();
         TreeMap<Integer, String> fields = new TreeMap<>();
         if (block.size() > 1 && !block.get(1).isEmpty()) fields.put(1, "author: " + block.get(1));
-        Optional<LocalDate> date = block.size() > 2 ? day(block.get(2)) : Optional.empty();
+        Optional<LocalDate> date = block.size() > 2 ? NoteDate.ofField(block.get(2)) : Optional.empty();
         if (block.size() > 2 && date.isEmpty() && !block.get(2).isEmpty()) fields.put(2, "date: " + block.get(2));
         return Optional.of(new NoteFacts(Optional.of(block.getFirst()), date, fields, block.size(), lines.size()));
     }
 
-    private static NoteFacts before(List<String> lines, int first, int closing) {
+    private static NoteFacts before(List<String> written, int first, int closing) {
+        List<String> lines = outdented(written.subList(0, closing), first);
         Optional<String> title = Optional.empty();
         Optional<LocalDate> date = Optional.empty();
         Optional<LocalDate> stamp = Optional.empty();
@@ -151,13 +157,31 @@ record NoteFacts(
             // those of Hugo are addresses
             if (key.matches("alias(?:es)?") && !value.contains("/") && forPeople(value))
                 fields.put(i, "also called: " + value);
-            if (DATES.contains(key) && date.isEmpty()) date = day(value);
+            if (DATES.contains(key) && date.isEmpty()) date = NoteDate.ofField(value);
             if (DATES.contains(key) && stamp.isEmpty()) stamp = stamp(value);
+            if (OTHER_DATES.matcher(key).matches() && stamp.isEmpty()) stamp = NoteDate.ofField(value);
+            // "03/04/2026" and "spring 2026" are no day, and tell people something
+            boolean unread = key.equals("date")
+                    && date.isEmpty()
+                    && stamp.isEmpty()
+                    && YEAR.matcher(value).find();
             if ((!OF_PROGRAMS.contains(key)
+                            || unread
                             || OF_A_THING.matcher(key + ": " + value).matches())
                     && forPeople(value)) fields.put(i, field.group(1) + ": " + value);
         }
-        return new NoteFacts(title, date.isPresent() ? date : stamp, fields, closing + 1, lines.size());
+        return new NoteFacts(title, date.isPresent() ? date : stamp, fields, closing + 1, written.size());
+    }
+
+    /** YAML may be indented as a whole. */
+    private static List<String> outdented(List<String> lines, int first) {
+        int margin = lines.stream()
+                .skip(first)
+                .filter(line -> !line.isBlank())
+                .mapToInt(BlockMarks::indent)
+                .min()
+                .orElse(0);
+        return lines.stream().map(line -> BlockMarks.outdented(line, margin)).toList();
     }
 
     /** As YAML and TOML have it, but "#red" is a tag. */
@@ -230,7 +254,7 @@ record NoteFacts(
         Optional<LocalDate> created = kept.stream()
                 .filter(line -> line.startsWith("created_time: "))
                 .findFirst()
-                .flatMap(line -> day(line.substring("created_time: ".length())));
+                .flatMap(line -> NoteDate.ofField(line.substring("created_time: ".length())));
         int first = 0;
         while (first < from && lines.get(first).isBlank()) first++;
         Optional<String> title = first < from ? Optional.of(lines.get(first).strip()) : Optional.empty();
@@ -253,17 +277,6 @@ record NoteFacts(
                 .filter(UNIX_TIME.asMatchPredicate())
                 .map(figures -> Instant.ofEpochSecond(Long.parseLong(figures.substring(0, 10))))
                 .map(moment -> LocalDate.ofInstant(moment, ZoneOffset.UTC));
-    }
-
-    /** The day that {@code value} begins with, as {@code 2026-03-04}. */
-    private static Optional<LocalDate> day(String value) {
-        if (value.length() < 10) return Optional.empty();
-        try {
-            return Optional.of(LocalDate.parse(value.substring(0, 10)));
-        } catch (DateTimeException e) {
-            // another way to write a date, or none at all
-            return Optional.empty();
-        }
     }
 
     private static String unquoted(String value) {

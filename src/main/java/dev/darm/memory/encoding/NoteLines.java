@@ -6,6 +6,7 @@ import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.LineBreaks.MeantLine;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -89,6 +90,7 @@ final class NoteLines {
                     passage.heading(),
                     String.join("\n", lines.subList(rest, lines.size())),
                     Optional.empty()));
+        read.sort(Comparator.comparingInt(Passage::firstLine));
         return read;
     }
 
@@ -138,17 +140,28 @@ final class NoteLines {
         for (MeantLine line : all)
             if (!line.words().endsWith("?")) lines.add(line);
             else if (Assertion.states(Asking.of(line.words()).told())) statement(line, labels);
+            else unsaid(line);
         List<String> items = lines.stream()
                 .map(line -> InnerPoints.joined(Texts.withoutClosing(line.words(), ".;, ")))
                 .toList();
         String list = String.join("; ", items);
+        if (list.isEmpty()) return;
         // "Cool" would be an answer on whatever stands above it
-        if (list.isEmpty() || labels.isEmpty() && CommonWords.has(list.toLowerCase(Locale.ROOT))) return;
+        if (labels.isEmpty() && CommonWords.has(list.toLowerCase(Locale.ROOT))) {
+            unsaid(lines.getFirst());
+            return;
+        }
         boolean brief = list.length() <= LONGEST_LIST;
         if (list.length() <= LONGEST_WHOLE || !items.stream().allMatch(Assertion::digit))
             placed(lines.getFirst(), labels, list);
         for (int at = 0; !brief && at < items.size(); at++)
             if (Assertion.digit(items.get(at))) placed(lines.get(at), labels, items.get(at));
+    }
+
+    /** Keeps a line that gives no claim in the text of its document, which people read and correct. */
+    private void unsaid(MeantLine line) {
+        for (Pieces.Piece piece : Pieces.of(line.words(), passage.firstLine() + line.at()))
+            read.add(new Passage(passage.uri(), piece.line(), passage.heading(), piece.text(), Optional.empty()));
     }
 
     /** Adds {@code words} behind their place and their labels. */

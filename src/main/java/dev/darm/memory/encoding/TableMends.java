@@ -8,10 +8,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tables in Markdown that its reader would lose or misread, put into the form that it knows: one that is all of a block of code, a {@link RuledTable}, one whose columns
- * are numbered and have their names in the first row, and a total below the wrong head.
+ * are numbered and have their names in the first row, a {@link SecondHead}, a row in the place of the head, and a total below the wrong head.
  */
 final class TableMends {
 
@@ -40,11 +42,15 @@ final class TableMends {
     private static final Pattern PRICED = Pattern.compile(
             "(?i)(\\p{L}[^()]{0,40}?) ?\\((free|[^()]{0,12}(?:\\p{Sc} ?\\d|\\d ?(?:\\p{Sc}|EUR|USD|GBP|CHF))[^()]{0,30})\\)");
 
+    /** Of five words or more, and the last is no abbreviation. */
+    private static final Pattern SENTENCE = Pattern.compile("\\p{Lu}\\S*+(?: \\S++){3,200} \\p{L}{5,}+\\.");
+
     private TableMends() {}
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
     static void apply(List<String> lines, int from) {
         int at = from;
+        String lastHead = "";
         while (at < lines.size()) {
             Optional<String> fence = BlockMarks.fence(lines.get(at));
             if (fence.isPresent()) {
@@ -59,7 +65,13 @@ final class TableMends {
             int end = at + 1;
             if (isHead(lines, at)) {
                 while (end < lines.size() && lines.get(end).indexOf('|') >= 0) end++;
-                nameColumns(lines.subList(at, end));
+                if (at > from && lines.get(at - 1).isBlank() && isARow(lines.get(at), lines.get(at + 2)))
+                    lowerHead(lines, at, lastHead);
+                else {
+                    joinHeads(lines.subList(at, end));
+                    nameColumns(lines.subList(at, end));
+                    lastHead = lines.get(at);
+                }
                 placeTotal(lines.subList(at, end));
             }
             at = end;
@@ -133,6 +145,45 @@ final class TableMends {
 
     private static List<String> plainCells(String row) {
         return PassageBlocks.cells(MarkdownInline.plain(row));
+    }
+
+    private static void joinHeads(List<String> table) {
+        if (table.size() < 4) return;
+        SecondHead.in(Stream.of(0, 2, 3)
+                        .map(table::get)
+                        .map(TableMends::plainCells)
+                        .toList())
+                .ifPresent(names -> {
+                    table.set(0, TableLines.row(names));
+                    table.set(2, TableLines.blank(names.size()));
+                });
+    }
+
+    /** Markdown has no table without a head, so editors put the first row there. A whole sentence above another shows that; a survey has its statements above single words. */
+    private static boolean isARow(String head, String next) {
+        List<String> cells = plainCells(head);
+        List<String> below = plainCells(next);
+        return !cells.isEmpty()
+                && !cells.getFirst().isEmpty()
+                && IntStream.range(1, Math.min(cells.size(), below.size()))
+                        .anyMatch(at -> SENTENCE.matcher(cells.get(at)).matches()
+                                && Assertion.states(cells.get(at))
+                                && below.get(at).endsWith(".")
+                                && Assertion.words(below.get(at)).size() > 2)
+                && cells.stream().noneMatch(Secrets::isName);
+    }
+
+    /** Makes the head at {@code at}, which has a blank line above it, a row: of the table that ends there if it is as wide, or else of one without names. */
+    private static void lowerHead(List<String> lines, int at, String lastHead) {
+        String row = lines.get(at);
+        int width = PassageBlocks.cells(row).size();
+        if (at < 2 || lines.get(at - 2).indexOf('|') < 0) {
+            Collections.copy(
+                    lines.subList(at - 1, at + 2), List.of(TableLines.blank(width), TableLines.rule(width), row));
+        } else if (PassageBlocks.cells(lastHead).size() == width) {
+            lines.set(at - 1, TableLines.blank(width));
+            lines.set(at + 1, TableLines.blank(width));
+        }
     }
 
     /** Where the heads count from 1 and the first row tells what each is called, that row is the head. */

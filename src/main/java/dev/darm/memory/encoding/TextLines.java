@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a stream as lines of UTF-8 and refuses what is no text, before it has cost memory: never more than one line over
- * the limit is held. Lines end at LF, CRLF or CR, which Excel's "CSV (Macintosh)" has; the colours of a terminal and a byte order mark are dropped, and other control characters become spaces.
+ * the limit is held. Lines end at LF or CRLF, and at CR where there is no LF, as in Excel's "CSV (Macintosh)". The colours of a terminal and a byte order mark are dropped; other control characters become spaces.
  */
 final class TextLines {
 
@@ -40,9 +40,6 @@ final class TextLines {
     private long characters;
     private long controls;
 
-    /** How many CR came last. Before an LF they end one line together, for programs that write CRLF as text double the CR. */
-    private int returns;
-
     private TextLines(DocumentReader.Limits limits) {
         this.limits = limits;
     }
@@ -61,15 +58,11 @@ final class TextLines {
         int from = 0;
         for (int i = 0; i < length; i++) {
             byte b = buffer[i];
-            if (b != '\r' && b != '\n') {
-                for (; returns > 0; returns--) finish();
-                if (b == 0) throw new Refused("line " + (lines.size() + 1) + " holds a NUL byte: not a text file");
-                continue;
-            }
+            if (b == 0) throw new Refused("line " + (lines.size() + 1) + " holds a NUL byte: not a text file");
+            if (b != '\n') continue;
             append(buffer, from, i);
+            add(decoded());
             from = i + 1;
-            returns = b == '\r' ? returns + 1 : 0;
-            if (b == '\n') finish();
         }
         append(buffer, from, length);
         if (bytes > limits.maxDocumentBytes())
@@ -82,7 +75,7 @@ final class TextLines {
         line.write(buffer, from, to - from);
     }
 
-    private void finish() throws Refused {
+    private String decoded() throws Refused {
         String text;
         try {
             text = decoder.decode(ByteBuffer.wrap(line.toByteArray())).toString();
@@ -90,8 +83,13 @@ final class TextLines {
             throw new Refused("line " + (lines.size() + 1) + " is not valid UTF-8");
         }
         line.reset();
-        if (lines.isEmpty() && text.startsWith("\uFEFF")) text = text.substring(1);
-        lines.add(withoutControls(COLOUR.matcher(text).replaceAll("")));
+        return lines.isEmpty() && text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** Programs that write CRLF as text double the CR. */
+    private void add(String text) {
+        lines.add(
+                withoutControls(COLOUR.matcher(Texts.withoutClosing(text, "\r")).replaceAll("")));
     }
 
     private String withoutControls(String text) {
@@ -100,7 +98,7 @@ final class TextLines {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= ' ' && c != 0x7F || c == '\t') continue;
-            if (c != '\f') controls++;
+            if (c != '\f' && c != '\r') controls++;
             if (clean == null) clean = new StringBuilder(text);
             clean.setCharAt(i, ' ');
         }
@@ -108,7 +106,8 @@ final class TextLines {
     }
 
     private void end() throws Refused {
-        if (line.size() > 0) finish();
+        if (lines.isEmpty()) decoded().lines().forEach(this::add);
+        else if (line.size() > 0) add(decoded());
         if (controls * CONTROL_SHARE > characters)
             throw new Refused(
                     "%,d of %,d characters are control characters: not a text file".formatted(controls, characters));
