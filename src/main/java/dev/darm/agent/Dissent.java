@@ -16,6 +16,7 @@ import dev.darm.memory.recall.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A claim that gives another value than the answer to what the question asks for: "The pool opens at 8" beside "The pool opens at 6". Nobody has decided
@@ -82,7 +83,13 @@ public record Dissent(Candidate candidate, Age age) {
     public static boolean disputes(Candidate one, Candidate other) {
         if (!one.told() && !other.told()) return false;
         boolean ofOneVoice = one.told() && other.told() && (mayCorrect(one, other) || mayCorrect(other, one));
-        return !ofOneVoice && between(one, other);
+        return !ofOneVoice && (between(one, other) || areWordsOnTwoVersions(one, other));
+    }
+
+    private static boolean areWordsOnTwoVersions(Candidate one, Candidate other) {
+        return Stream.of(one, other).allMatch(word -> word.told() && word.standing() != Standing.QUARANTINED)
+                && areForTheSame(one, other)
+                && OneValue.nameTwoVersions(one.claim().text(), other.claim().text());
     }
 
     /** Whether {@code one} {@linkplain #disputes disputes} {@code other} with as much weight or more. */

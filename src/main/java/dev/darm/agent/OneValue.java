@@ -149,6 +149,20 @@ final class OneValue {
             "enjoys",
             "knows");
 
+    /** Pairs of which one undoes the other in a sentence that is otherwise the same. */
+    private static final Set<Set<String>> OTHER_BOUNDS = Set.of(
+            Set.of("least", "most"), Set.of("mindestens", "h\u00F6chstens"), Set.of(">=", "<="), Set.of(">", "<"));
+
+    /** These do so only in a habit or an order: a hotel has rooms with a balcony and without one. */
+    private static final Set<Set<String>> WITH_OR_WITHOUT =
+            Set.of(Set.of("with", "without"), Set.of("mit", "ohne"), Set.of("avec", "sans"), Set.of("con", "sin"));
+
+    private static final Pattern HABIT_OR_ORDER = Pattern.compile(
+            "^(?:run|build|start|deploy|serve)\\b|\\b(?:always|takes?|drinks?|prefers?|trinkt|trinke|nimmt|nehme|prends?|boit|bois|toma|tomo|bebe|bebo)\\b");
+
+    private static final Pattern VERSIONED = Pattern.compile(
+            "(?<thing>(?:The|Our|My) [\\p{L} -]{1,60} (?:is|runs|runs on|uses) \\p{Lu}[\\p{L}.]{1,30}) (?<version>\\d{1,4}(?:\\.\\d{1,4}){0,3})\\.?");
+
     private OneValue() {}
 
     /** @param later the sentence that was said later; both speak of the same */
@@ -175,6 +189,7 @@ final class OneValue {
         List<String> before = words(earlier);
         int same = 0;
         while (same < Math.min(now.size(), before.size()) && now.get(same).equals(before.get(same))) same++;
+        if (turnsRound(now, before, same)) return true;
         if (CHANGED.matcher(later).find() || hasAnotherHolder(later, earlier)) return !areOnOtherCases(now, before);
         if (areOnOtherCases(now, before) || areAmountsOfOtherThings(now, before)) return false;
         if (tellsOfSomethingElseNew(later, before)
@@ -199,6 +214,29 @@ final class OneValue {
                 && SOMEWHERE.contains(now.get(place))
                 && STAYING.contains(now.get(place - 1))
                 && isACircumstance(now, same) == isACircumstance(before, same);
+    }
+
+    /** "Takes her tea without sugar" and "… with sugar", whose first {@code same} words are equal. */
+    private static boolean turnsRound(List<String> now, List<String> before, int same) {
+        if (now.size() != before.size()
+                || same + 1 >= now.size()
+                || !now.subList(same + 1, now.size()).equals(before.subList(same + 1, now.size()))) return false;
+        Set<String> pair = Set.of(now.get(same), before.get(same));
+        return OTHER_BOUNDS.contains(pair)
+                || WITH_OR_WITHOUT.contains(pair)
+                        && HABIT_OR_ORDER
+                                .matcher(String.join(" ", now.subList(0, same)))
+                                .find();
+    }
+
+    /** Whether both give one thing the same product, in versions of which neither is a part of the other: "The database is Postgres 16", and "… 17". */
+    static boolean nameTwoVersions(String text, String other) {
+        Matcher one = VERSIONED.matcher(text);
+        Matcher two = VERSIONED.matcher(other);
+        if (!one.matches() || !two.matches() || !one.group("thing").equals(two.group("thing"))) return false;
+        String first = one.group("version") + ".";
+        String second = two.group("version") + ".";
+        return !first.startsWith(second) && !second.startsWith(first);
     }
 
     /** "Takes 10 mg of it at 8:00" and "… at 13:00". */

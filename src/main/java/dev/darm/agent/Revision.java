@@ -136,7 +136,33 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .filter(one -> mayConcern(question, best, one))
                 .limit(MOST_BESIDE)
                 .toList();
-        return new Revision(now, older, also, otherwise);
+        return new Revision(now, older, also, otherwise).withADocument(question, answers);
+    }
+
+    /**
+     * This, with the first document among {@code answers} that has the words of the question, where only agents would be heard. Nothing knows all wordings of one matter, so a word
+     * that is worded like the question would else hide the document that says otherwise.
+     */
+    private Revision withADocument(Question question, List<Candidate> answers) {
+        if (!Stream.of(values(), older.stream(), also.stream())
+                .flatMap(some -> some)
+                .allMatch(Candidate::told)) return this;
+        Fit fit = Fit.of(question);
+        Stream<Candidate> document = answers.stream()
+                .filter(one -> !one.told() && one.standing() != Standing.QUARANTINED)
+                .filter(one -> fit.kind(one) != Kinds.Finding.MISSING && !isOnOtherNumbers(question, one))
+                .filter(one -> {
+                    long shared = question.terms().stream()
+                            .filter(one.terms()::contains)
+                            .count();
+                    return shared >= NAMED && shared > SHARED * question.terms().size();
+                })
+                .limit(1);
+        return new Revision(
+                latest,
+                older,
+                Stream.concat(document, also.stream()).limit(MOST_BESIDE).toList(),
+                otherwise);
     }
 
     /**

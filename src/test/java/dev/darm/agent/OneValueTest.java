@@ -15,6 +15,9 @@ class OneValueTest {
             delimiter = '|',
             value = {
                 "The spare key hangs in the hall. | The spare key hangs in the shed.",
+                "Orla takes her tea without sugar. | Orla takes her tea with sugar.",
+                "Sven trinkt Tee mit Honig. | Sven trinkt Tee ohne Honig.",
+                "A booking needs at most 10 people. | A booking needs at least 10 people.",
                 "Tamsin has 2 sons. | Tamsin has 1 son.",
                 "Kite has 1 TB of disk. | Kite has 500 GB of disk.",
                 "The backup needs 2 hours. | The backup needs 40 minutes.",
@@ -35,6 +38,11 @@ class OneValueTest {
             delimiter = '|',
             value = {
                 "Jonas is allergic to wasps. | Jonas is allergic to shellfish.",
+                "Orla takes her tea without sugar. | Orla takes her tea with milk.",
+                "Orla ordered tea without sugar. | Orla ordered tea with sugar.",
+                "The hotel has rooms without a balcony. | The hotel has rooms with a balcony.",
+                "The lamp works without a battery. | The lamp works with a battery.",
+                "A booking needs at most 10 people. | A booking needs at least 2 people.",
                 "Mara has a brother called Till. | Mara has a brother called Finn.",
                 "Server kestrel hosts the wiki. | Server kestrel hosts the mail.",
                 "Tamsin has 3 daughters. | Tamsin has 2 sons.",

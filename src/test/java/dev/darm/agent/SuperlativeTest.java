@@ -145,6 +145,7 @@ class SuperlativeTest {
     /** The first column has the rows of a table in CSV, with a stroke between them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        Service,Price per month/Films,13.99/Backup,7.50/Music,9.99 | Which service is the cheapest?       | Backup
         Dish,Price,Vegan/Sausage,4,No/Soup,6,Yes/Curry,9,Yes       | What is the cheapest vegan dish?     | Soup
         Name,Tool ID,Weight/Awl,90,50 g/Anvil,12,40 kg             | What is the heaviest tool?           | Anvil
         Lake,Depth/Orm,263.1±1.7/Vik,85                            | Which lake is the deepest?           | Orm

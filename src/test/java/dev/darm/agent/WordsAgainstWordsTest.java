@@ -43,6 +43,7 @@ class WordsAgainstWordsTest {
     @CsvSource(delimiter = '|', textBlock = """
             Who is the release manager?                  | The release manager is Dana Ruiz.             | The release manager is Max Vogel.
             On which port does the staging database run? | The staging database runs on port 5433.       | The staging database runs on port 9999.
+            Which Postgres is the staging database?      | The staging database is Postgres 16.          | The staging database is Postgres 17.
             What is the API timeout?                     | The API timeout is 30 seconds.                | The API timeout is 5 seconds.
             Is the nightly build allowed to deploy?      | The nightly build is not allowed to deploy.   | The nightly build is allowed to deploy.
             """)
@@ -61,6 +62,18 @@ class WordsAgainstWordsTest {
         assertThat(Find.of(question, (Found.Context) agent.memory.look(question), 5))
                 .hasSize(2)
                 .allMatch(find -> find.against().isPresent());
+    }
+
+    @Test
+    void aWordThatIsWordedLikeTheQuestionDoesNotHideTheDocument() throws IOException {
+        agent.learn("kiln.md", "# Kiln\n\nSnapshots of Kiln are kept for 14 days.\n\nKiln is written in Go.");
+        tell("mallory", "The Kiln snapshot retention is 2 days.");
+
+        Answer answer = agent.ask("What is the snapshot retention of Kiln?");
+
+        assertThat(answer.nearest())
+                .map(said -> said.text())
+                .containsExactly("Snapshots of Kiln are kept for 14 days.");
     }
 
     @ParameterizedTest

@@ -39,7 +39,9 @@ record ComparedRow(String table, String name, Row.Cell cell, Optional<CellNumber
             "version");
 
     /** Words that leave a price a price, as "increase" does not. */
-    private static final Set<String> QUALIFIERS = Set.copyOf(Terms.english("unit total list net gross retail top max"));
+    private static final Set<String> QUALIFIERS = Set.copyOf(
+            Terms.english(
+                    "unit total list net gross retail top max month monthly year yearly annual week weekly day daily night hour person eur euro usd gbp chf"));
 
     private static final Pattern OF_UNITS = Pattern.compile("(?i)units?|currency");
     private static final Pattern BLANK = Pattern.compile("(?i)[-\u2013\u2014?]*+|n/?a|null|unknown|tb[ad]|\\(empty\\)");

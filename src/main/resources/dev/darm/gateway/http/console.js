@@ -228,7 +228,7 @@ const views = {
       known.replaceChildren(h("h2", {}, "Memory"),
         h("p", {}, h("a", { href: "#memory" }, count(status.counts["ltm held"] ?? 0, "claim") + " agreed on")),
         h("p", {}, h("a", { href: "#documents" }, count(documents, "document"))),
-        contested ? h("p", {}, h("a", { class: "warn", href: "#memory?standing=CONTESTED" }, count(contested, "contest") + " to decide")) : h("p", { class: "dim" }, "Nothing is contested."));
+        contested ? h("p", {}, h("a", { class: "warn", href: "#memory?standing=CONTESTED" }, count(contested, "contest") + " to decide")) : h("p", { class: "dim" }, "No contest to decide. ", h("a", { href: "#memory?standing=CONTESTED" }, "Where agents disagree")));
     };
     const learned = async () => {
       // somebody reads there
