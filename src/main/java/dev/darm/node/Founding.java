@@ -8,7 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The way of a node that starts into a cluster: into the one that others say they are in, or into a new one.
@@ -28,6 +30,9 @@ final class Founding {
 
     /** Chosen: time for several changes of mind. */
     private static final Duration BEGINS_WITHIN = FRESH.multipliedBy(9);
+
+    /** So much longer a node waits for the answers of members that it has just heard. Chosen: on a tenth of a core one was silent for 20 s. */
+    static final Duration SLOW_MEMBERS = FRESH.multipliedBy(3);
 
     /** A member that died counts as in reach for 100 s at most, on a slow machine; one that does so for longer runs. */
     static final Duration NAMESAKE_RUNS = Duration.ofMinutes(2);
@@ -66,12 +71,26 @@ final class Founding {
     /** Founders that did not begin, each with the time until which it is not chosen again. */
     private final TreeMap<String, Instant> passedOver = new TreeMap<>();
 
+    /** Members of the cluster that this node could not join, as long as they may only be slow. */
+    private final Set<String> awaited = new TreeSet<>();
+
     /** @param chooses when to have heard of a cluster that there is; from then on the node leaves a new one to somebody */
     Founding(String self, Notary notary, Instant chooses) {
         this.self = self;
         this.power = notary.power(self);
         this.total = notary.seats().totalPower();
         this.chooses = chooses;
+    }
+
+    /**
+     * The same for a node that was to join a cluster by {@code before}, and is not let in yet. Its members may have died, or be too busy to answer in time; it begins no second one
+     * until each has said that it is in none, or cannot be reached.
+     */
+    Founding(Founding before, Notary notary, Instant chooses) {
+        this(before.self, notary, chooses);
+        before.answers.forEach((node, answer) -> {
+            if (answer.heard().said().inCluster()) awaited.add(node);
+        });
     }
 
     /** The node to which this one leaves it to begin a cluster, as of the last step. */
@@ -82,6 +101,12 @@ final class Founding {
     /** An answer of another node to a question that was asked at {@code asked}. */
     void hear(Heard heard, Instant asked) {
         answers.put(heard.said().node(), new Answer(heard, asked.plus(FRESH)));
+        if (!heard.said().inCluster()) awaited.remove(heard.said().node());
+    }
+
+    /** A question to {@code node} has ended without an answer. */
+    void miss(String node) {
+        awaited.remove(node);
     }
 
     Step step(Instant now) {
@@ -96,6 +121,7 @@ final class Founding {
         if (!clusters.isEmpty()) return new Join(clusters.getFirst().addresses());
         // whoever has no seat leaves it to those that have one, and waits for their cluster
         if (power == 0) return new Wait();
+        if (!awaited.isEmpty() && now.isBefore(chooses.plus(SLOW_MEMBERS))) return new Wait();
         passOver(heard, now);
         choose(heard, now);
         boolean begins =

@@ -86,14 +86,15 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
                 Optional.of(
                         new Herald.Joiner(self, cluster.selfMember().address().toString())));
         this.notary = notary;
-        this.founding = lookAround();
+        this.founding = new Founding(self, notary, lookAround());
     }
 
-    private Founding lookAround() {
+    /** Begins to ask the others; returns when it should have heard of a cluster that there is. */
+    private Instant lookAround() {
         timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
         // where nobody else is listed there is no other cluster to find
         Duration looking = settings.nodes().size() == 1 ? Duration.ZERO : settings.formAfter();
-        return new Founding(self, notary, world.elapsed().plus(looking));
+        return world.elapsed().plus(looking);
     }
 
     @Override
@@ -110,13 +111,13 @@ final class Gathering extends AbstractBehavior<Gathering.Command> {
             case LookAround() -> {
                 if (isMember()) yield done();
                 joining = false;
-                founding = lookAround();
+                founding = new Founding(founding, notary, lookAround());
                 yield this;
             }
             case Answered(String node, Optional<Heard> heard, Instant at) -> {
                 asked.remove(node);
                 if (joining) yield this;
-                heard.ifPresent(one -> founding.hear(one, at));
+                heard.ifPresentOrElse(one -> founding.hear(one, at), () -> founding.miss(node));
                 yield step();
             }
         };

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -238,6 +239,27 @@ class FoundingTest {
                                     : new Founding.Join(List.of(address("a"))));
             assertThat(copy.step(at(second))).isEqualTo(new Founding.Namesake(address("old"), second == 121));
         }
+    }
+
+    /** The second at which b begins a cluster, when it could not join that of a, which has {@code fate} at the second 20. */
+    private static int beginsAfterAJoin(Consumer<Founding> fate) {
+        Founding first = new Founding("b", FOUR.notary("b"), at(0));
+        first.hear(in("a", 1, "a"), at(0));
+        Founding node = new Founding(first, FOUR.notary("b"), at(18));
+        for (int second = 15; ; second++) {
+            if (second == 20) fate.accept(node);
+            node.hear(free("c", 1, "b"), at(second));
+            node.hear(free("d", 1, "b"), at(second));
+            if (node.step(at(second)) instanceof Founding.Begin) return second;
+        }
+    }
+
+    @Test
+    void aNodeThatHasHeardOfAClusterBeginsNoOtherWhileAMemberMayOnlyBeSlow() {
+        assertThat(beginsAfterAJoin(_ -> {})).isEqualTo(18 + Founding.SLOW_MEMBERS.toSeconds());
+        assertThat(beginsAfterAJoin(node -> node.miss("a"))).isEqualTo(20);
+        assertThat(beginsAfterAJoin(node -> node.hear(free("a", 1, "b"), at(20))))
+                .isEqualTo(20);
     }
 
     private static Instant at(int second) {
