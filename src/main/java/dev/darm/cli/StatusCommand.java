@@ -175,6 +175,11 @@ final class StatusCommand implements Callable<Integer> {
             out.printf(
                     "members    %s runs twice, as after a copy of its disk: one of the two gets no blocks, and its seat is lost if both vote. Stop the copy%n",
                     name);
+        List<String> seatless = seatless(status);
+        if (!seatless.isEmpty())
+            out.printf(
+                    "seats      none for %s, so the chain bears fewer failures. The log of each node tells when a seat went, and why; ./darm validators join gives one%n",
+                    join(seatless));
         long withdrawn = counts.path("ltm withdrawn").asLong();
         out.printf(
                 "memory     %s agreed on%s, from %s; %s in short-term memory%n",
@@ -257,6 +262,19 @@ final class StatusCommand implements Callable<Integer> {
                 .properties()
                 .forEach(entry -> out.printf(
                         "%-28s %,d%n", entry.getKey(), entry.getValue().asLong()));
+    }
+
+    /** The members that have the role of a head and are no validators. */
+    private static List<String> seatless(JsonNode status) {
+        List<String> seated = stream(status.path("validators"))
+                .map(one -> one.path("name").asText())
+                .toList();
+        return stream(status.path("members"))
+                .filter(member -> stream(member.path("roles"))
+                        .anyMatch(role -> role.asText().equals("head")))
+                .map(member -> member.path("name").asText())
+                .filter(name -> !seated.isEmpty() && !seated.contains(name))
+                .toList();
     }
 
     private static String standing(JsonNode member) {

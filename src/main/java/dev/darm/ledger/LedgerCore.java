@@ -491,6 +491,7 @@ public final class LedgerCore {
         values.follow(state);
         mempool.committed(committed.block().payloads());
         effects.publish(new Said.News(new LedgerNews.BlockCommitted(committed)));
+        Said.Convicted.by(committed.block(), before.validators()).forEach(effects::publish);
         goOn(before);
     }
 

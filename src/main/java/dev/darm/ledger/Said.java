@@ -2,9 +2,11 @@ package dev.darm.ledger;
 
 import dev.darm.broadcast.Acceptance;
 import dev.darm.codec.Hash;
+import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.CommittedBlock;
 import dev.darm.ledger.block.Evidence;
 import dev.darm.ledger.block.ValidatorSet;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
@@ -69,6 +71,25 @@ public sealed interface Said {
                                         .collect(Collectors.joining(", ")));
             return "the block of height %d changes the validators from %s to %s"
                     .formatted(height, before.words(), after.words());
+        }
+    }
+
+    /** The block of {@code height} takes the seat of the validator {@code name} by evidence. */
+    record Convicted(long height, String name) implements Warning {
+
+        /** One for each of {@code validators}, who decided {@code block}, that it accuses. */
+        static List<Said> by(Block block, ValidatorSet validators) {
+            return Evidence.accusedIn(block).stream()
+                    .flatMap(key -> validators.find(key).stream())
+                    .<Said>map(seat -> new Convicted(block.header().height(), seat.name()))
+                    .toList();
+        }
+
+        @Override
+        public String words() {
+            return ("%s said two different things in one round, and loses its seat by the block of height %d. If that was an accident, such as a disk from an old copy,"
+                            + " move its .validator file away, run ./darm keys, start it anew, and run ./darm validators join %1$s")
+                    .formatted(name, height);
         }
     }
 

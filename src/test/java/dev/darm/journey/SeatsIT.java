@@ -5,11 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.darm.codec.Hash;
+import dev.darm.crypto.SigningKey;
+import dev.darm.ledger.block.Evidence;
+import dev.darm.ledger.block.Vote;
+import dev.darm.node.keys.KeyFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +97,41 @@ class SeatsIT {
                         .body());
     }
 
+    private void aKeyThatVotedTwiceStaysOutAndItsNodeComesBackAsItsLogSays() throws Exception {
+        Path keys = cluster.folder.resolveSibling("data").resolve("keys");
+        SigningKey key = KeyFolder.validatorKey(keys, "node-4");
+        JsonNode chain = cluster.get(0, "/darm/chain");
+        List<Vote> votes = Stream.of("one", "other")
+                .map(block -> Vote.sign(
+                        chain.path("chainId").asText(),
+                        Vote.Type.PREVOTE,
+                        chain.path("height").asLong(),
+                        0,
+                        Optional.of(Hash.of(block)),
+                        key))
+                .toList();
+        String evidence = HexFormat.of()
+                .formatHex(Evidence.of(votes.getFirst(), votes.getLast()).bytes());
+        cluster.call(
+                0,
+                "POST",
+                "/darm/chain/evidence",
+                "{\"evidence\": \"" + evidence + "\"}",
+                Map.of("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json"));
+        for (int node : List.of(0, 3))
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(cluster.log(node))
+                            .contains("node-4 said two different things in one round, and loses its seat"));
+
+        assertThat(cluster.tell("validators", "join", "node-4").err()).contains("expected a new one");
+
+        Files.move(keys.resolve("node-4.validator"), temp.resolve("caught"));
+        ok(LocalCluster.darm("keys", cluster.folder.toString()));
+        ok(LocalCluster.darm("down", cluster.folder.toString(), "--only", "node-4"));
+        ok(cluster.up());
+        assertThat(ok(cluster.tell("validators", "join", "node-4")).out()).contains("Validators now", "node-4");
+    }
+
     @Test
     void aKeyIsChangedAndASeatGivenUpAndTaken() throws Exception {
         cluster = LocalCluster.write(temp, 4, "");
@@ -132,6 +176,7 @@ class SeatsIT {
                     .contains("A block needs power 3 of 3.");
             String without = append(3, "written by a node without a seat");
             proves(3, without);
+            assertThat(ok(cluster.tell("status")).out()).contains("seats      none for node-4");
             ok(cluster.tell("validators", "join", "node-4"));
             assertThat(ok(cluster.tell("validators", "list")).out()).contains("node-4", "A block needs power 3 of 4.");
 
@@ -142,6 +187,7 @@ class SeatsIT {
                             () -> assertThat(ok(cluster.tell("chain", "verify")).out())
                                     .contains("4 of 4 nodes", "all agree"));
             proves(0, without);
+            aKeyThatVotedTwiceStaysOutAndItsNodeComesBackAsItsLogSays();
 
             Path file = cluster.folder.resolve("node-4.conf");
             Path away = Files.move(file, temp.resolve("node-4.away"));

@@ -7,7 +7,10 @@ import dev.darm.cli.deployment.Target;
 import dev.darm.codec.Hash;
 import dev.darm.crypto.PublicKey;
 import dev.darm.crypto.SigningKey;
+import dev.darm.ledger.block.Block;
 import dev.darm.ledger.block.BlockHeader;
+import dev.darm.ledger.block.CommittedBlock;
+import dev.darm.ledger.block.Evidence;
 import dev.darm.ledger.block.SeatChange;
 import dev.darm.ledger.block.ValidatorSet;
 import dev.darm.node.ExitCode;
@@ -98,15 +101,33 @@ public final class ValidatorsCommand implements Callable<Integer> {
         /** The height of the block that made them the validators, as the last block tells it; 0 for the genesis. */
         private long changedAt(Target target) {
             if (height == 0) return 0;
-            BlockHeader last = target.addresses().stream()
-                    .flatMap(address -> new BlockPages(address, target.api(address)).block(height).stream())
-                    .findFirst()
+            BlockHeader last = block(target, height)
                     .orElseThrow(() -> new Failure(ExitCode.UNAVAILABLE, "no node gave the block of height " + height))
-                    .block()
                     .header();
             return last.changesValidators()
                     ? height
                     : last.succession().map(BlockHeader.Succession::changedAt).orElse(0L);
+        }
+
+        /** The height of the block whose evidence took the seat of {@code key}, among the changing blocks that nodes still have. */
+        Optional<Long> conviction(Target target, PublicKey key) {
+            long at = changedAt(target);
+            while (at > 0 && block(target, at).orElse(null) instanceof Block change) {
+                if (Evidence.accusedIn(change).contains(key)) return Optional.of(at);
+                long before = change.header()
+                        .succession()
+                        .map(BlockHeader.Succession::changedAt)
+                        .orElse(0L);
+                at = Math.min(before, at - 1);
+            }
+            return Optional.empty();
+        }
+
+        private static Optional<Block> block(Target target, long height) {
+            return target.addresses().stream()
+                    .flatMap(address -> new BlockPages(address, target.api(address)).block(height).stream())
+                    .findFirst()
+                    .map(CommittedBlock::block);
         }
     }
 
@@ -148,6 +169,17 @@ public final class ValidatorsCommand implements Callable<Integer> {
             }
             Optional<String> hindrance = change.hindrance(now.set(), term);
             if (hindrance.isPresent()) throw new Failure(ExitCode.USAGE, change.words() + ": " + hindrance.get());
+            change.seat()
+                    .map(SeatChange.Seat::key)
+                    .filter(key -> now.set().find(key).isEmpty())
+                    .flatMap(key -> now.conviction(target, key))
+                    .ifPresent(height -> {
+                        throw new Failure(
+                                ExitCode.USAGE,
+                                ("this key of %s said two different things in one round, and lost its seat by the block of height %d; expected a new one:"
+                                                + " move its .validator file away, run ./darm keys, and start the node anew")
+                                        .formatted(change.name(), height));
+                    });
             requireQuorumAfter(change, now.set(), words);
             SeatChange approved = change;
             for (SigningKey key : ValidatorKeys.of(target.deployment(), one -> maySign(one, now.set(), change)))

@@ -168,6 +168,15 @@ public record Evidence(About about, long height, int round, PublicKey validator,
         return ByteReader.readAll(payload.content(), Evidence::read);
     }
 
+    /** The keys against which {@code block}, which the chain has taken, holds evidence. */
+    public static List<PublicKey> accusedIn(Block block) {
+        if (!block.header().changesValidators()) return List.of();
+        return block.payloads().stream()
+                .filter(payload -> payload.kind() == Payload.EVIDENCE)
+                .map(payload -> of(payload).validator())
+                .toList();
+    }
+
     public Payload payload() {
         return new Payload(Payload.EVIDENCE, bytes());
     }
