@@ -9,12 +9,15 @@ const home = new URL("../../", import.meta.url).pathname;
 const deployment = process.argv[2] ?? home + "cluster-configs/local";
 const runs = process.argv[3] ?? home + "data/local/run";
 
+// on a slow machine three servers take longer to start than the minute that a client waits by itself
+const PATIENT = { timeout: 300_000 };
+
 async function agent(name) {
   const client = new Client({ name, version: "1" });
-  await client.connect(new StdioClientTransport({ command: home + "darm", args: ["mcp", "--deployment", deployment] }));
+  await client.connect(new StdioClientTransport({ command: home + "darm", args: ["mcp", "--deployment", deployment] }), PATIENT);
   return {
     async says(tool, args) {
-      const result = await client.callTool({ name: tool, arguments: args });
+      const result = await client.callTool({ name: tool, arguments: args }, undefined, PATIENT);
       const withoutIds = result.content[0].text.replace(/; id [0-9a-f]{64}|\nAnswer id: .*/g, "");
       console.log(`${name}> ${tool} ${JSON.stringify(Object.values(args)[0])}\n${withoutIds}\n`);
     },
@@ -23,7 +26,8 @@ async function agent(name) {
 }
 
 const patience = seconds => new Promise(resolve => setTimeout(resolve, 1000 * seconds));
-execFileSync(home + "darm", ["ingest", "--deployment", deployment, "--wait", "examples/agents/lumen.md"], { cwd: home, stdio: "ignore" });
+console.error("Feeding lumen.md, and starting three servers …");
+execFileSync(home + "darm", ["ingest", "--deployment", deployment, "--wait", "examples/agents/lumen.md"], { cwd: home, stdio: ["ignore", "ignore", "inherit"] });
 const [alice, bob, mallory] = await Promise.all(["alice", "bob", "mallory"].map(agent));
 
 await alice.says("remember", { text: "The backups of Lumen lie on the shelf in room 12." });

@@ -70,9 +70,10 @@ record Arrival(String node, Stage stage, long height, String note) {
         return switch (stage) {
             case DOWN, FAILED -> node + " " + note;
             case CATCHING_UP ->
-                height < highest || note.isEmpty()
+                height < highest
                         ? "%s is catching up with the chain, at height %d of %d".formatted(node, height, highest)
-                        : "%s has the whole chain (%s)".formatted(node, note);
+                        : "%s has all blocks that are known so far%s"
+                                .formatted(node, note.isEmpty() ? "" : " (" + note + ")");
             default -> node + " is " + stage.words;
         };
     }

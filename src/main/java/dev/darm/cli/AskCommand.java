@@ -126,6 +126,7 @@ final class AskCommand implements Callable<Integer> {
                 else {
                     print(answer, out);
                     if (abstained) narrowed().ifPresent(out::println);
+                    if (abstained) past.whyNot().ifPresent(out::println);
                 }
             }
             return ExitCode.OK.code();

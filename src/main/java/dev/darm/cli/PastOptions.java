@@ -27,6 +27,11 @@ final class PastOptions {
         knownAt.ifPresent(time -> body.put("known-at", time));
     }
 
+    /** The line below no answer for a day of the past, which tells why a note may be missing then. */
+    Optional<String> whyNot() {
+        return asOf.map(_ -> "A note without a date counts only from the day on which it was learned.");
+    }
+
     /** The line that says for which time the reply is; none for now. */
     Optional<String> words() {
         return asOf.map(time -> "As of " + time + ":").or(() -> knownAt.map(time -> "As known at " + time + ":"));

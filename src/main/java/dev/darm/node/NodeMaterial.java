@@ -111,7 +111,11 @@ public record NodeMaterial(
         } catch (UnusableKey e) {
             throw new StartFailure(
                     ExitCode.NO_PERMISSION,
-                    e.getMessage() + "; make keys with: ./darm keys "
+                    e.getMessage()
+                            + (Files.exists(config.validatorFile())
+                                    ? "; restore the file from a copy. Without one the node needs ./darm validators join for a new key: move the file away, and"
+                                    : ";")
+                            + " make keys with: ./darm keys "
                             + config.file().getParent(),
                     e);
         }

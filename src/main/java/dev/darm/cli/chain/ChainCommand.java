@@ -111,7 +111,7 @@ public final class ChainCommand implements Callable<Integer> {
             if (silent == 0 || verdict != ExitCode.OK.code()) return verdict;
             throw new Failure(
                     ExitCode.UNAVAILABLE,
-                    "not checked: %s that did not answer; --node names those to check"
+                    "not checked: %s that did not answer; --node names those to check. A node that meets damage in its chain stops, and ./darm status tells of it"
                             .formatted(Plural.of(silent, "node")));
         }
 
