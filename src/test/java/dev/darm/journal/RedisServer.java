@@ -1,6 +1,7 @@
 package dev.darm.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** A real Redis on loopback that syncs each write, started and ended by a test. */
 public final class RedisServer implements AutoCloseable {
 
-    private final int port = FreePorts.take(1).getFirst();
+    private static final int PORTS_TRIED = 3;
+
+    private int port = FreePorts.take();
     private final Path folder;
     private @Nullable Process process;
 
@@ -26,7 +29,9 @@ public final class RedisServer implements AutoCloseable {
     public RedisServer(Path folder) throws Exception {
         this.folder = Files.createDirectories(folder);
         try {
-            start();
+            // between the look at a port and the start another process may take it
+            for (int tried = 1; tried < PORTS_TRIED && !starts(); tried++) port = FreePorts.take();
+            if (process == null || !process.isAlive()) start();
         } catch (IOException e) {
             abort("redis-server is not installed (Debian: apt-get install redis-server): " + e.getMessage());
         }
@@ -38,7 +43,12 @@ public final class RedisServer implements AutoCloseable {
 
     /** With what its folder holds. */
     public void start() throws IOException {
-        process = new ProcessBuilder(
+        if (!starts()) fail("redis-server ended: " + Files.readString(folder.resolve("log")));
+    }
+
+    /** Whether it answers; false where it has ended instead. */
+    private boolean starts() throws IOException {
+        Process server = new ProcessBuilder(
                         "redis-server",
                         "--bind",
                         "127.0.0.1",
@@ -55,7 +65,10 @@ public final class RedisServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
-        await().atMost(Duration.ofMinutes(1)).until(() -> ask("ping").equals("PONG"));
+        process = server;
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !server.isAlive() || ask("ping").equals("PONG"));
+        return server.isAlive();
     }
 
     /** What the server says to a command. */
