@@ -31,7 +31,7 @@ final class Founding {
     /** Chosen: time for several changes of mind. */
     private static final Duration BEGINS_WITHIN = FRESH.multipliedBy(9);
 
-    /** So much longer a node waits for the answers of members that it has just heard. Chosen: on a tenth of a core one was silent for 20 s. */
+    /** So much longer a node waits for the answers of members that it has just heard. Chosen: of four nodes that shared a fifth of a core, one began a second cluster 22 s after it had heard of the first. */
     static final Duration SLOW_MEMBERS = FRESH.multipliedBy(3);
 
     /** A member that died counts as in reach for 100 s at most, on a slow machine; one that does so for longer runs. */
