@@ -136,18 +136,17 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .filter(one -> mayConcern(question, best, one))
                 .limit(MOST_BESIDE)
                 .toList();
-        return new Revision(now, older, also, otherwise).withADocument(question, answers);
+        return new Revision(now, older, also, otherwise).withADocument(question, fit, answers);
     }
 
     /**
      * This, with the first document among {@code answers} that has the words of the question, where only agents would be heard. Nothing knows all wordings of one matter, so a word
      * that is worded like the question would else hide the document that says otherwise.
      */
-    private Revision withADocument(Question question, List<Candidate> answers) {
+    private Revision withADocument(Question question, Fit fit, List<Candidate> answers) {
         if (!Stream.of(values(), older.stream(), also.stream())
                 .flatMap(some -> some)
                 .allMatch(Candidate::told)) return this;
-        Fit fit = Fit.of(question);
         Stream<Candidate> document = answers.stream()
                 .filter(one -> !one.told() && one.standing() != Standing.QUARANTINED)
                 .filter(one -> fit.kind(one) != Kinds.Finding.MISSING && !isOnOtherNumbers(question, one))

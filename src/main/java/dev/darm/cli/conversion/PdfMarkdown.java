@@ -16,7 +16,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -245,7 +244,12 @@ final class PdfMarkdown {
             PdfTags.Place place = places.get(letters.getFirst());
             tables.add(Optional.ofNullable(place).map(PdfTags.Place::table));
             if (place != null)
-                place.table().add(place.paragraph(), words.getLast(), isBold(letters.getFirst()), getCurrentPageNo());
+                place.table()
+                        .add(
+                                place.paragraph(),
+                                words.getLast(),
+                                is(letters.getFirst(), Letters::bold),
+                                getCurrentPageNo());
         }
 
         /** Whether {@code sign} is smaller and higher than the one with which its word begins. */
@@ -324,23 +328,17 @@ final class PdfMarkdown {
         private boolean isARing(TextPosition first) {
             return words.size() > 1
                     && words.getFirst().text().equals("o")
-                    && first.getFont() != null
-                    && fonts.computeIfAbsent(first.getFont(), Letters::of).fixed()
+                    && is(first, Letters::fixed)
                     && !mostly(Letters::fixed)
                     && words.get(1).left() - words.getFirst().right() > size(first) / 2;
         }
 
-        private boolean isBold(TextPosition letter) {
-            return letter.getFont() != null
-                    && fonts.computeIfAbsent(letter.getFont(), Letters::of).bold();
+        private boolean is(TextPosition letter, Predicate<Letters> kind) {
+            return letter.getFont() != null && kind.test(fonts.computeIfAbsent(letter.getFont(), Letters::of));
         }
 
         private boolean mostly(Predicate<Letters> kind) {
-            long those = signs.stream()
-                    .map(TextPosition::getFont)
-                    .filter(Objects::nonNull)
-                    .filter(font -> kind.test(fonts.computeIfAbsent(font, Letters::of)))
-                    .count();
+            long those = signs.stream().filter(sign -> is(sign, kind)).count();
             return those * 10 > signs.size() * 9L;
         }
 

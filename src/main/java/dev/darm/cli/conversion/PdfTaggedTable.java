@@ -27,6 +27,8 @@ final class PdfTaggedTable {
     private static final Pattern NAME = Pattern.compile("[^\\s\\d:@]++(?: [^\\s\\d:@]++){0,3}");
 
     private static final Pattern BULLET = Pattern.compile("[o\\u2022\\u25A0-\\u25FF\\uE000-\\uF8FF-]");
+    private static final Pattern PARTED = Pattern.compile(".*[\\p{L}\\d]-");
+    private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final String PAGE = "data-page";
 
     /** From where to where words stand, in points from the left. */
@@ -81,7 +83,7 @@ final class PdfTaggedTable {
         if (row != null && !row.hasAttr(PAGE)) row.attr(PAGE, String.valueOf(page));
         if (row != null && paragraph.closest("th") != null && !row.attr(PAGE).equals(String.valueOf(page))) return;
         boolean parted = paragraph.lastChild() instanceof TextNode before
-                && before.getWholeText().matches(".*[\\p{L}\\d]-")
+                && PARTED.matcher(before.getWholeText()).matches()
                 && !word.matches("und|oder|and|or");
         paragraph.appendText(parted ? word : " " + word);
     }
@@ -196,6 +198,6 @@ final class PdfTaggedTable {
     }
 
     private static String letters(String text) {
-        return text.replaceAll("[^\\p{L}\\p{N}]", "");
+        return NO_LETTER.matcher(text).replaceAll("");
     }
 }

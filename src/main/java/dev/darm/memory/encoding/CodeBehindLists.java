@@ -22,7 +22,6 @@ final class CodeBehindLists {
                     || !lines.get(at).equals(END_OF_A_LIST)
                     || !lines.get(at + 1).isBlank()) continue;
             int end = BlockMarks.behindIndented(lines, at + 2, MarkdownPassages.INSET - 1);
-            while (end > at + 2 && lines.get(end - 1).isBlank()) end--;
             if (end == at + 2
                     || end < lines.size() && !lines.get(end).isBlank()
                     || lines.subList(at + 2, end).stream().anyMatch(line -> line.contains("```"))) continue;
