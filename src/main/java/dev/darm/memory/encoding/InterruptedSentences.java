@@ -1,5 +1,6 @@
 package dev.darm.memory.encoding;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,10 @@ final class InterruptedSentences {
     private static final Pattern END = Pattern.compile("[.!?](?: (?=\\P{Ll})|$)");
 
     private static final Pattern COMMAND = Pattern.compile("`[^`]{1," + ClaimExtractor.CODE_CHARS + "}`");
+
+    /** A web address, bare or as a link, or that of a mailbox. */
+    private static final Pattern ADDRESS = Pattern.compile(
+            "<?(?:https?://[^\\s<>]{3,300}|[\\w.+-]{1,64}@[\\w-]{1,64}\\.[\\w.-]{2,64})>?|\\[[^]]{1,200}]\\([^\\s)]{1,300}\\)\\.?");
 
     private static final Pattern UNFINISHED = Pattern.compile(
             "(?i)(?:,|\\b(?:use|using|run|running|type|typing|enter|execute|call|try|with|by|via|is|command))$");
@@ -33,6 +38,7 @@ final class InterruptedSentences {
         for (int at = from; at < lines.size(); at++) {
             if (fence.isEmpty() && isOneLineOfCode(lines, at)) joinAround(lines, from, at);
             if (fence.isEmpty()) joinCommand(lines, at);
+            if (fence.isEmpty()) joinAddress(lines, at);
             if (fence.isEmpty() && at > from) joinNumber(lines, at);
             fence = BlockMarks.fenceBehind(lines.get(at), fence);
         }
@@ -50,6 +56,31 @@ final class InterruptedSentences {
                 || at + 3 < lines.size() && !lines.get(at + 3).isBlank()) return;
         lines.set(at, lead + " " + command);
         lines.set(at + 2, "");
+    }
+
+    /** The {@code lines} of plain text, where each that ends with a colon has taken the address behind it. */
+    static List<String> withAddresses(List<String> lines) {
+        List<String> joined = new ArrayList<>(lines);
+        for (int at = 0; at < joined.size(); at++) joinAddress(joined, at);
+        return joined;
+    }
+
+    /** A sentence that ends with a colon takes the paragraph behind it where that is nothing but an address, and not the first of several. */
+    private static void joinAddress(List<String> lines, int at) {
+        String lead = lines.get(at).stripTrailing();
+        if (!lead.endsWith(":")
+                || at + 2 >= lines.size()
+                || !lines.get(at + 1).isBlank()
+                || !isAnAddress(lines, at + 2)
+                || at + 3 < lines.size() && !lines.get(at + 3).isBlank()
+                || isAnAddress(lines, BlockMarks.behindBlank(lines, at + 3))
+                || BlockMarks.heading(lead).isPresent()) return;
+        lines.set(at, lead + " " + lines.get(at + 2).strip());
+        lines.set(at + 2, "");
+    }
+
+    private static boolean isAnAddress(List<String> lines, int at) {
+        return at < lines.size() && ADDRESS.matcher(lines.get(at).strip()).matches();
     }
 
     /** A number with a point that the end of a line has parted from its sentence begins no list: "from 50 to", "100. Ask the office." */

@@ -110,7 +110,9 @@ final class PlainPassages {
     static List<Passage> of(String uri, List<String> lines) {
         return new PlainPassages(
                         uri,
-                        ReleaseNotes.headed(Statutes.headed(OptionEntries.withoutMarks(lines))).stream()
+                        ReleaseNotes.headed(Statutes.headed(
+                                        OptionEntries.withoutMarks(InterruptedSentences.withAddresses(lines))))
+                                .stream()
                                 .map(NoteMarks::box)
                                 .toList(),
                         false,

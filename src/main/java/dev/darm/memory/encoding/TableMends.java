@@ -42,8 +42,9 @@ final class TableMends {
     private static final Pattern PRICED = Pattern.compile(
             "(?i)(\\p{L}[^()]{0,40}?) ?\\((free|[^()]{0,12}(?:\\p{Sc} ?\\d|\\d ?(?:\\p{Sc}|EUR|USD|GBP|CHF))[^()]{0,30})\\)");
 
-    /** Of five words or more, and the last is no abbreviation. */
-    private static final Pattern SENTENCE = Pattern.compile("\\p{Lu}\\S*+(?: \\S++){3,200} \\p{L}{5,}+\\.");
+    /** Of five words or more, and the last is no abbreviation; no head has a dozen, whatever the last. */
+    private static final Pattern SENTENCE =
+            Pattern.compile("\\p{Lu}\\S*+(?:(?: \\S++){3,200} \\p{L}{5,}+|(?: \\S++){10,200} \\p{L}++)\\.");
 
     private TableMends() {}
 

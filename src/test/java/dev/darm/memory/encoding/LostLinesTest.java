@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lines beside rules, colons and lists, whose words must stand in a claim or above one. */
 class LostLinesTest {
@@ -13,6 +15,40 @@ class LostLinesTest {
                 .flatMap(passage -> ClaimExtractor.extract(passage).stream())
                 .map(one -> "[" + one.heading() + "] " + one.claim().text())
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a.md|The manual lies at:\n\nhttps://example.org/pump\n",
+                "a.md|The manual lies at:\n\n<https://example.org/pump>\n",
+                "a.md|* The pump is old.\n\n  The manual lies at:\n\n    https://example.org/pump\n\n* It leaks at night.\n",
+                "a.txt|The manual lies at:\n\n    https://example.org/pump\n"
+            })
+    void aSentenceKeepsTheAddressThatStandsBelowIt(String file) {
+        String[] named = file.split("\\|", 2);
+        assertThat(ReadClaims.texts(named[0], named[1])).contains("The manual lies at: https://example.org/pump");
+    }
+
+    @Test
+    void theFirstOfSeveralAddressesIsNotAllThatIsAnnounced() {
+        assertThat(ReadClaims.texts("a.md", "The mirrors are:\n\nhttps://a.example.org/x\n\nhttps://b.example.org/x\n"))
+                .doesNotContain("The mirrors are: https://a.example.org/x");
+    }
+
+    @Test
+    void aTableGoesOnBelowARowThatAnEditorMadeAHead() {
+        assertThat(ReadClaims.texts("a.md", """
+                | Message | Action |
+                |---|---|
+                | Jam | Open the lid. |
+
+                | Smudge | Try the sheet again, and if that fails clean the glass before you scan it. |
+                |---|---|
+                | No paper | Fill the lower tray. |
+                """))
+                .anyMatch(claim -> claim.endsWith("Message: No paper; Action: Fill the lower tray."))
+                .anyMatch(claim -> claim.contains("Message: Smudge; Action: Try the sheet again"));
     }
 
     @Test
