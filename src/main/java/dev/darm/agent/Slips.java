@@ -76,7 +76,7 @@ final class Slips {
     }
 
     /**
-     * Whether more than its letters speak for a slip: fingers have slipped in another word of {@code text} too, or in that of a folder that was found. Not where only
+     * Whether more than its letters speak for a slip: fingers have slipped in another word of {@code text} too, or in that of a folder or file that was found. Not where only
      * its last letter differs.
      */
     private static boolean isMadeLikely(String word, String text, Found.Context found) {
@@ -85,7 +85,7 @@ final class Slips {
         boolean ofFingers = Respelling.isASlip(typed, meant);
         boolean onlyTheEnd = !ofFingers && meant.startsWith(typed.substring(0, typed.length() - 1));
         if (onlyTheEnd || CommonWords.has(typed) || mayBeAWomans(typed) || mayBeAWomans(meant)) return false;
-        return ofFingers && found.candidates().stream().anyMatch(one -> isInAFolderCalled(meant, one))
+        return ofFingers && found.candidates().stream().anyMatch(one -> isFiledUnder(meant, one))
                 || WORD.matcher(text)
                         .results()
                         .limit(MOST_WORDS)
@@ -93,8 +93,10 @@ final class Slips {
                         .anyMatch(other -> !other.equals(word) && isASlip(other, found));
     }
 
-    private static boolean isInAFolderCalled(String name, Candidate claim) {
-        return Subject.folder(claim.sources().getFirst().uri()).stream().anyMatch(name::equalsIgnoreCase);
+    private static boolean isFiledUnder(String name, Candidate claim) {
+        String uri = claim.sources().getFirst().uri();
+        return Stream.concat(Subject.folder(uri).stream(), Subject.name(uri).stream())
+                .anyMatch(name::equalsIgnoreCase);
     }
 
     /** Such first names are most often one letter from another: Marta and Martha, Christina and Christian. */

@@ -30,6 +30,16 @@ class SlipsTest {
     }
 
     @Test
+    void theNameOfAFileMakesASlipLikely() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("releases/korintu.csv", "version,codename\n4,Heron\n5,Ibis\n");
+
+            assertThat(agent.ask("What is the codename of Korinut version 5?").text())
+                    .contains("Ibis");
+        }
+    }
+
+    @Test
     void theAnswerSaysEachTimeHowANameWasRead() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
             agent.learn(
