@@ -422,18 +422,21 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
     private void extract(OpenAsk asked, Choice choice, String why) {
         String remark = both(why, Slips.remark(asked.question(), choice.found()));
         TimeOfQuestion timely = choice.timely();
-        Extraction.Outcome direct = choice.direct();
+        Extraction.Outcome direct = Circumlocution.unlessOnlyTheStep(asked.question(), timely.found(), choice.direct());
         OpenAsk inquiry = asked.after(course -> course.ranked(choice.found(), direct, settings.caution()));
         List<Bridge> bridges = Bridge.beside(
                 direct, inquiry.question(), timely.found(), desk.laws().now());
         Optional<Bridge> bridge = Bridge.next(bridges, direct);
-        if (bridge.isPresent()) {
-            Extraction.Outcome instead = choice.newer().updated(bridge.get().withoutOthers(direct), settings.caution());
-            follow(inquiry, List.of(bridge.get()), new Extracted(instead, remark));
+        Reached reached = bridge.map(one -> new Reached(one.withoutOthers(direct), List.of()))
+                .orElseGet(() -> Reached.directly(inquiry.question(), timely.found(), direct, bridges));
+        Extraction.Outcome newest = choice.newer().updated(reached.outcome(), settings.caution());
+        // a guess is no match for what plain claims say, be it that two are meant, or the other way round
+        boolean open = bridges.isEmpty() && reached.steps().isEmpty();
+        Optional<Bridge> step = open ? Circumlocution.step(inquiry.question(), timely.found(), newest) : bridge;
+        if (step.isPresent()) {
+            follow(inquiry, List.of(step.get()), new Extracted(newest, remark));
             return;
         }
-        Reached reached = Reached.directly(inquiry.question(), timely.found(), direct, bridges);
-        Extraction.Outcome newest = choice.newer().updated(reached.outcome(), settings.caution());
         boolean unread =
                 newest instanceof Extraction.Supported && choice.newerToRead().isPresent();
         conclude(

@@ -1,5 +1,7 @@
 package dev.darm.agent;
 
+import static dev.darm.agent.QuestionWord.lower;
+
 import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Language;
@@ -11,12 +13,10 @@ import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,13 +38,9 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     private static final Set<String> ARTICLES = Set.of("the", "our", "my", "their", "his", "her", "its", "your");
     private static final Set<String> RELATIVES = Set.of("that", "which", "who", "where", "whom");
     private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "for", "to", "with", "from", "by");
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]++(?:[.-][\\p{L}\\p{N}]++)*+");
 
     /** A longer text is no question that describes one thing. */
     private static final int MOST_CHARS = 400;
-
-    /** A word of a question, and where it stands. */
-    private record Word(String lower, List<String> terms, int from, int to) {}
 
     /** The descriptions in {@code text} that {@code found} has a name for, in either direction. */
     static List<Bridge> all(String text, Found.Context found, List<RelationLaw> laws) {
@@ -52,12 +48,10 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         if (question.words().isEmpty()
                 || question.text().length() > MOST_CHARS
                 || question.language() != Language.ENGLISH) return List.of();
-        List<Word> words = WORD.matcher(question.text())
-                .results()
-                .map(word -> new Word(
-                        word.group().toLowerCase(Locale.ROOT), Terms.of(word.group()), word.start(), word.end()))
-                .toList();
-        boolean describes = words.stream().anyMatch(word -> ARTICLES.contains(word.lower) || word.lower.equals("s"));
+        List<QuestionWord> words = QuestionWord.allOf(question.text());
+        boolean describes = words.stream()
+                .anyMatch(
+                        word -> ARTICLES.contains(word.lower()) || word.lower().equals("s"));
         List<Bridge> bridges = new ArrayList<>();
         for (Candidate candidate : found.candidates()) {
             if (candidate.standing() == Standing.QUARANTINED) continue;
@@ -212,16 +206,16 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     /** The step from the other name of a thing, where the question has all of it and no more, to its name. */
-    private static Optional<Bridge> of(Candidate claim, OtherName named, Question question, List<Word> words) {
+    private static Optional<Bridge> of(Candidate claim, OtherName named, Question question, List<QuestionWord> words) {
         List<String> name = Terms.informative(named.name());
         if (name.isEmpty() || Terms.of(question.text()).containsAll(name)) return Optional.empty();
         // "The barn, also known as the icebox, was built in 1931" needs no step
         if (!OtherName.asksForMore(question, claim)) return Optional.empty();
-        List<String> other = WORD.matcher(named.other().toLowerCase(Locale.ROOT))
-                .results()
-                .map(MatchResult::group)
+        List<String> other = QuestionWord.allOf(named.other()).stream()
+                .map(QuestionWord::lower)
                 .toList();
-        int first = Collections.indexOfSubList(words.stream().map(Word::lower).toList(), other);
+        int first = Collections.indexOfSubList(
+                words.stream().map(QuestionWord::lower).toList(), other);
         if (other.isEmpty() || first < 1) return Optional.empty();
         int last = first + other.size() - 1;
         // "the bill" is not Bill
@@ -235,7 +229,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return rewritten(claim, named.name(), question, words.subList(first, last + 1), false);
     }
 
-    private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<Word> words) {
+    private static Optional<Bridge> of(Candidate claim, Naming naming, Question question, List<QuestionWord> words) {
         if (Terms.of(question.text()).containsAll(Terms.of(naming.name()))) return Optional.empty();
         List<String> place = naming.form() == Naming.Form.PLACED ? List.of() : Terms.of(claim.heading());
         List<Integer> found = new ArrayList<>();
@@ -248,7 +242,8 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         int last = Collections.max(found);
         if (!hasForm(naming, words, first, last)) return Optional.empty();
         // "the treasurer of the sailing club": the claim or its headings must say of what
-        Predicate<Word> told = word -> naming.further().containsAll(word.terms) || place.containsAll(word.terms);
+        Predicate<QuestionWord> told =
+                word -> naming.further().containsAll(word.terms()) || place.containsAll(word.terms());
         while (first > 0 && isInformative(words.get(first - 1), question) && told.test(words.get(first - 1))) first--;
         while (lower(words, first - 1).equals("s") && first > 1 && told.test(words.get(first - 2))) first -= 2;
         while (isLarge(words, first, question)
@@ -256,7 +251,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 && told.test(words.get(first - 1))) first--;
         if (lower(words, last + 1).equals("of")) {
             int of = ARTICLES.contains(lower(words, last + 2)) ? last + 3 : last + 2;
-            if (of >= words.size() || words.get(of).terms.isEmpty() || !told.test(words.get(of)))
+            if (of >= words.size() || words.get(of).terms().isEmpty() || !told.test(words.get(of)))
                 return Optional.empty();
             last = of;
             while (last + 1 < words.size()
@@ -265,7 +260,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
             // "of the sailing club" is not "of the sailing school"
             if (last + 1 < words.size()
                     && isInformative(words.get(last + 1), question)
-                    && naming.goesOnAfter(words.get(last).terms)) return Optional.empty();
+                    && naming.goesOnAfter(words.get(last).terms())) return Optional.empty();
         }
         for (int at = first; at <= last; at++)
             if (!found.contains(at) && isInformative(words.get(at), question) && !told.test(words.get(at)))
@@ -285,7 +280,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     /** Whether the words from {@code first} to {@code last}, which have the terms of {@code naming}, stand as its form wants them. */
-    private static boolean hasForm(Naming naming, List<Word> words, int first, int last) {
+    private static boolean hasForm(Naming naming, List<QuestionWord> words, int first, int last) {
         if (!naming.cut().isEmpty() && lower(words, last + 1).equals(naming.cut())) return false;
         return switch (naming.form()) {
             case PLAIN, PLACED, OURS -> true;
@@ -296,21 +291,21 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     /** Whether there is a word at that place, not the first, and it begins with a capital. */
-    private static boolean isLarge(List<Word> words, int at, Question question) {
+    private static boolean isLarge(List<QuestionWord> words, int at, Question question) {
         return at > 0
                 && at < words.size()
-                && Character.isUpperCase(question.text().charAt(words.get(at).from));
+                && Character.isUpperCase(question.text().charAt(words.get(at).from()));
     }
 
     private static Optional<Bridge> rewritten(
-            Candidate claim, String name, Question question, List<Word> phrase, boolean turned) {
+            Candidate claim, String name, Question question, List<QuestionWord> phrase, boolean turned) {
         Set<String> description = new TreeSet<>();
-        for (Word word : phrase) description.addAll(word.terms);
+        for (QuestionWord word : phrase) description.addAll(word.terms());
         description.retainAll(question.words().keySet());
-        if (phrase.stream().anyMatch(word -> Naming.doubts(word.lower)) || description.isEmpty())
+        if (phrase.stream().anyMatch(word -> Naming.doubts(word.lower())) || description.isEmpty())
             return Optional.empty();
-        String before = question.text().substring(0, phrase.getFirst().from);
-        String after = question.text().substring(phrase.getLast().to);
+        String before = question.text().substring(0, phrase.getFirst().from());
+        String after = question.text().substring(phrase.getLast().to());
         // "Where does the director work?" asks for more than the description, by a verb that any question may have
         boolean asksMore = description.size() < question.words().size()
                 || question.asks() != Question.Asks.THING
@@ -322,14 +317,16 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     }
 
     /** Whether the question names the two ends of a relation in the order of the claim: who backs up whom. "By" and "'s" turn it round, and what runs on a machine is what it runs. */
-    private static boolean runsAlike(Naming naming, List<Integer> found, List<Word> phrase) {
-        boolean turned = phrase.stream().anyMatch(word -> word.lower.equals("by") || word.lower.equals("s"));
-        boolean hosted = naming.last().equals("on") && phrase.stream().noneMatch(word -> word.lower.equals("on"));
+    private static boolean runsAlike(Naming naming, List<Integer> found, List<QuestionWord> phrase) {
+        boolean turned = phrase.stream()
+                .anyMatch(word -> word.lower().equals("by") || word.lower().equals("s"));
+        boolean hosted = naming.last().equals("on")
+                && phrase.stream().noneMatch(word -> word.lower().equals("on"));
         return found.getFirst() < found.getLast() == (turned == (naming.passive() || hosted));
     }
 
     /** Where the description begins whose first word of the claim stands at {@code first}: at "the" of "the server that hosts …"; −1 where it is none. */
-    private static int beginning(List<Word> words, int first, boolean clause, Question question) {
+    private static int beginning(List<QuestionWord> words, int first, boolean clause, Question question) {
         int at = first;
         while (clause && Naming.isCopula(lower(words, at - 1)) && RELATIVES.contains(lower(words, at - 2))) at--;
         boolean definite = ARTICLES.contains(lower(words, at - 1));
@@ -348,17 +345,13 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         return definite && Naming.isDoer(lower(words, first)) || owned ? at : -1;
     }
 
-    private static int indexOf(String term, List<Word> words) {
+    private static int indexOf(String term, List<QuestionWord> words) {
         for (int at = 0; at < words.size(); at++)
-            for (String asked : words.get(at).terms) if (Naming.same(asked, term)) return at;
+            for (String asked : words.get(at).terms()) if (Naming.same(asked, term)) return at;
         return -1;
     }
 
-    private static boolean isInformative(Word word, Question question) {
-        return word.terms.stream().anyMatch(question.words()::containsKey);
-    }
-
-    private static String lower(List<Word> words, int at) {
-        return at < 0 || at >= words.size() ? "" : words.get(at).lower;
+    private static boolean isInformative(QuestionWord word, Question question) {
+        return word.terms().stream().anyMatch(question.words()::containsKey);
     }
 }

@@ -304,9 +304,7 @@ final class Quiz {
                     new ObjectMapper().readTree(folder.resolve("questions.json").toFile())) {
                 String question = one.path("question").asText();
                 String right = one.path("right").asText();
-                Pattern wanted = Pattern.compile(right, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-                Predicate<String> matches = text -> wanted.matcher(text).find()
-                        || wanted.matcher(text.replace('\u2024', '.')).find();
+                Predicate<String> matches = matching(right);
                 if (memory.askUnread(question, MemoryFilter.NONE) instanceof Found.Context found)
                     each.accept(new Asked(
                             !right.isEmpty(),
@@ -320,6 +318,13 @@ final class Quiz {
                             one.path("type").asText()));
             }
         }
+    }
+
+    /** Tells the claims that the expression {@code right} of a question takes for its answer. */
+    static Predicate<String> matching(String right) {
+        Pattern wanted = Pattern.compile(right, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+        return text -> wanted.matcher(text).find()
+                || wanted.matcher(text.replace('\u2024', '.')).find();
     }
 
     private static String plain(String text) {
