@@ -45,7 +45,7 @@ progress() {
     esac
     if [ -t 2 ]; then
       progress_row "$title" "${3:+none}" "$step" $((SECONDS - begun)) "$now" "${width:-80}"
-    elif [ $((SECONDS - begun - told)) -ge 9 ]; then
+    elif [ $((SECONDS - begun - told)) -ge 7 ]; then
       told=$((SECONDS - begun))
       printf '%s: %s, %s s\n' "$title" "$now" "$told" >&2
     fi

@@ -32,7 +32,7 @@ final class LearningWait {
     private static final Duration AWAY = Duration.ofMinutes(10);
 
     /** Says at least so often what it waits for. */
-    private static final Duration SIGN = Duration.ofSeconds(8);
+    private static final Duration SIGN = Duration.ofSeconds(5);
 
     /** With no progress for so long it is given up. */
     private static final Duration STUCK = Duration.ofMinutes(10);

@@ -15,8 +15,11 @@ import java.util.function.LongSupplier;
  */
 public final class CommandSilence {
 
-    /** Below the ten seconds after which people take a command for hung, and above the eight after which some commands say how far they are. */
-    static final Duration LONGEST = Duration.ofSeconds(9);
+    /**
+     * Above the five seconds after which some commands say how far they are, and well below the ten after which people take a command for hung: on a crowded machine
+     * the line comes seconds after it is due.
+     */
+    static final Duration LONGEST = Duration.ofSeconds(6);
 
     /** After so long without a request the next one begins another wait. */
     private static final Duration PAUSE = Duration.ofSeconds(2);

@@ -30,21 +30,22 @@ class CommandSilenceTest {
         PrintStream out = silence.heard(new PrintStream(shown, true, StandardCharsets.UTF_8));
         for (int i = 0; i < 2; i++) {
             CompletableFuture<String> one = request();
-            pass(3);
+            pass(1);
             one.completeExceptionally(new IllegalStateException());
             pass(1);
         }
         CompletableFuture<String> last = request();
+        pass(1);
         assertThat(silence.due()).isEmpty();
         pass(1);
-        assertThat(silence.due()).contains("Still at it, 9 s …");
+        assertThat(silence.due()).contains("Still at it, 6 s …");
 
         out.print("\u2026");
 
         assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("\u2026");
         assertThat(silence.due()).isEmpty();
-        pass(9);
-        assertThat(silence.due()).contains("Still at it, 18 s …");
+        pass(6);
+        assertThat(silence.due()).contains("Still at it, 12 s …");
         last.complete("");
         assertThat(silence.due()).isEmpty();
     }
@@ -56,25 +57,25 @@ class CommandSilenceTest {
         assertThat(silence.due()).isEmpty();
 
         CompletableFuture<String> _ = request();
-        pass(8);
+        pass(5);
 
         assertThat(silence.due()).isEmpty();
     }
 
     @Test
     void aSlowStartCounts() {
-        pass(5);
-        CompletableFuture<String> _ = request();
         pass(4);
+        CompletableFuture<String> _ = request();
+        pass(2);
 
-        assertThat(silence.due()).contains("Still at it, 9 s …");
+        assertThat(silence.due()).contains("Still at it, 6 s …");
     }
 
     @Test
     void aStartIsToldOfUntilTheCommandSaysSomethingItself() {
         silence.starting(true);
-        pass(9);
-        assertThat(silence.due()).contains("Still at it, 9 s …");
+        pass(6);
+        assertThat(silence.due()).contains("Still at it, 6 s …");
 
         silence.heard(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8))
                 .print("Sure?");
@@ -95,10 +96,10 @@ class CommandSilenceTest {
     @Test
     void theStartOfTheJvmIsPartOfTheFirstSilence() {
         silence.starting(true);
-        silence.silentFor(Duration.ofSeconds(7));
+        silence.silentFor(Duration.ofSeconds(4));
         pass(1);
         assertThat(silence.due()).isEmpty();
         pass(1);
-        assertThat(silence.due()).contains("Still at it, 9 s …");
+        assertThat(silence.due()).contains("Still at it, 6 s …");
     }
 }
