@@ -7,6 +7,8 @@ import dev.darm.gateway.port.Right;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.node.ExitCode;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -33,6 +35,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  ./darm agent alice                      may ask and tell, for 90 days",
             "  ./darm agent reader --rights read       may only ask",
+            "  ./darm agent nora --link                for a person: a link that logs in to the console",
             "  ./darm agent alice --days 7 --rights read,write,forget"
         })
 final class AgentCommand implements Callable<Integer> {
@@ -67,6 +70,9 @@ final class AgentCommand implements Callable<Integer> {
     @Nullable
     Path key;
 
+    @Option(names = "--link", description = "Prints a link to the console that fills in the token, to send to a phone.")
+    boolean link;
+
     @Mixin
     Target target = new Target();
 
@@ -89,18 +95,26 @@ final class AgentCommand implements Callable<Integer> {
         AgentToken token = new AgentToken(
                 agent, rights.given(), until, perMinute == null ? OptionalInt.empty() : OptionalInt.of(perMinute));
         PrintWriter out = spec.commandLine().getOut();
-        out.println(token.sign(own));
+        out.println(link ? linkWith(token.sign(own)) : token.sign(own));
         out.flush();
         spec.commandLine()
                 .getErr()
                 .printf(
                         Locale.ROOT,
-                        "%s may %s until %s. Use it as DARM_TOKEN, --token or Authorization: Bearer …%n",
+                        "%s may %s until %s. %s%n",
                         agent,
                         String.join(
                                 ", ",
                                 token.rights().stream().map(Right::toString).toList()),
-                        until);
+                        until,
+                        link
+                                ? "So may whoever gets the link."
+                                : "Use it as DARM_TOKEN, --token or Authorization: Bearer …");
         return ExitCode.OK.code();
+    }
+
+    /** A browser sends nothing of what stands behind the "#", so the token gets into no log of a proxy. */
+    private String linkWith(String token) {
+        return target.addresses().getFirst() + "/darm#login?token=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
     }
 }

@@ -407,6 +407,27 @@ class ConsoleIT {
     }
 
     @Test
+    void aLinkFillsInItsTokenLeavesTheAddressAndWaitsForATap() throws Exception {
+        String link = cluster.tell("agent", "ines@home", "--link")
+                .out()
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        Browser page = page("overview", PHONE);
+        page.value("sessionStorage.clear()");
+
+        page.open(link, PHONE);
+
+        shows(page, "The link has filled in the token of ines@home.");
+        assertThat(page.value("location.hash").asText()).isEqualTo("#documents");
+        assertThat(page.value("sessionStorage.length").asInt()).isZero();
+        page.value("document.querySelector('#door-form button').click()");
+        shows(page, "Log out");
+        assertThat(page.value("sessionStorage.getItem('darm-token')").asText()).startsWith("ines@home~");
+        page.value("sessionStorage.clear()");
+    }
+
+    @Test
     void aDocumentWithHeadingsIsOpenedForCorrectionAsItWasWritten() throws Exception {
         String manual =
                 "# Boiler\n\n## Pressure\n\nThe pressure is 1.5 bar.\n\n## Codes\n\n### Pump\n\n| Code | Meaning |\n|---|---|\n| F75 | Pump fault |";

@@ -29,7 +29,7 @@ const root = new URL("darm/", document.baseURI);
 const token = () => sessionStorage.getItem("darm-token");
 
 /** The agent whose token this is; undefined for a node's own, which may feed documents. */
-const speaker = () => token()?.match(/^([^~]+)~/)?.[1];
+const speaker = (of = token()) => of?.match(/^([^~]+)~/)?.[1];
 
 /** Milliseconds after which a node that does not say how it is counts as gone: one that stands still, or a phone out of reach, never says so. */
 const PATIENCE = 15_000;
@@ -96,11 +96,21 @@ let entered;
 /** Resolves to whether somebody logged in. */
 function openDoor() {
   if (!$("door").open) {
-    $("door-note").textContent = "";
+    $("door-note").textContent = $("door-link").textContent = $("token").value = "";
     $("door").showModal();
     entered = new Promise(resolve => $("door").addEventListener("close", () => resolve($("door").returnValue === "in"), { once: true }));
   }
   return entered;
+}
+
+/** A link of `./darm agent --link` fills in its token and waits for a tap: anybody's page may link here, and must not choose in whose name one speaks. */
+function followLink() {
+  const linked = location.hash.startsWith("#login?") && new URLSearchParams(location.hash.slice("#login?".length)).get("token");
+  if (!linked) return;
+  history.replaceState(null, "", location.pathname + "#documents");
+  openDoor();
+  $("token").value = linked;
+  $("door-link").textContent = `The link has filled in the token of ${speaker(linked) ?? "a node"}.`;
 }
 
 function showLogin() {
@@ -504,6 +514,7 @@ async function refresh() {
 }
 
 async function go() {
+  followLink();
   const [name, asked] = location.hash.slice(1).split(/\?(.*)/s);
   const chosen = Object.hasOwn(views, name) ? name : "overview";
   for (const link of document.querySelectorAll("nav a")) {
