@@ -1,5 +1,7 @@
 package dev.darm.node;
 
+import akka.Done;
+import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
@@ -9,6 +11,7 @@ import dev.darm.world.World;
 import dev.darm.world.shell.WorldExtension;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -30,16 +33,28 @@ final class Inquiry {
     /** Nodes whose address somebody else holds, or whose key is not the one that this node knows. */
     private final Set<String> strangers = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean ended;
+
     /** @param joiner this node, where it asks in order to join */
     Inquiry(ActorSystem<?> system, Notary notary, Optional<Herald.Joiner> joiner) {
         this.joiner = joiner;
         this.system = system;
         this.world = WorldExtension.of(system);
         this.notary = notary;
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "end-inquiries", this::end);
+    }
+
+    /** A pool of connections that ends with its actor system may log a stack trace. One that was told to end does not, so nobody waits for that. */
+    private CompletionStage<Done> end() {
+        ended = true;
+        var _ = Http.get(system).shutdownAllConnectionPools();
+        return CompletableFuture.completedStage(Done.done());
     }
 
     /** Asks {@code node} where it is; empty when it does not answer, or somebody else does. Never fails. */
     CompletionStage<Optional<Heard>> ask(NodeAddress node) {
+        if (ended) return CompletableFuture.completedStage(Optional.empty());
         byte[] nonce = world.secret(Notary.NONCE);
         return Http.get(system)
                 .singleRequest(HttpRequest.GET(WhereaboutsRoute.address(node, nonce, joiner)))
