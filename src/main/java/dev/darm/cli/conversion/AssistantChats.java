@@ -24,14 +24,15 @@ import java.util.stream.Stream;
 
 /**
  * Conversations with a language model as Markdown, a text each: every turn stands under "User" or "Assistant", and a reply also under the question that it follows. Reads
- * the exports of ChatGPT and Claude, and lists of messages with a role, in JSON or one a line. Prompts of the system, thoughts, calls of tools, replies that were
- * drawn anew and short ones that the user calls wrong are left out.
+ * the exports of ChatGPT and Claude, the sessions of Claude Code and Codex, and lists of messages with a role, in JSON or one a line. Prompts of the system, thoughts, calls of tools, turns that were
+ * edited or drawn anew and short ones that the user calls wrong are left out.
  */
 final class AssistantChats {
 
     private static final Pattern SIGN = Pattern.compile("\"chat_messages\"\\s*:\\s*\\["
             + "|\"mapping\"\\s*:\\s*\\{\\s*\"[^\"]{1,80}\"\\s*:\\s*\\{\\s*\"(?:id|message|parent|children)\""
             + "|\"role\"\\s*:\\s*\"(?:user|assistant|model|system|developer)\"\\s*,\\s*\"(?:content|parts)\""
+            + "|\"type\"\\s*:\\s*\"session_meta\""
             + "|\"from\"\\s*:\\s*\"(?:human|gpt)\"");
 
     private static final List<String> LISTS = List.of("chat_messages", "messages", "conversations", "contents");
@@ -41,6 +42,14 @@ final class AssistantChats {
     /** ChatGPT's marks for what it cites, which only its own page can show. */
     private static final Pattern CITATION = Pattern.compile(
             " ?(?:\uE200[^\uE201]{0,500}\uE201|\u3010[^\u3011\u2020]{0,40}\u2020[^\u3011]{0,200}\u3011)");
+
+    /** Its mark for a name that it links: the kind of thing, the name, and what tells it from others. */
+    private static final Pattern ENTITY =
+            Pattern.compile("\uE200entity\uE202\\[\"[^\"]{0,60}\", ?\"([^\"]{1,200})\"[^\uE201]{0,400}\uE201");
+
+    /** The beginnings of what Codex puts into a session in the name of its user. */
+    private static final Pattern INJECTED =
+            Pattern.compile("\\s*+(?:<(?:environment_context|user_instructions)>|# AGENTS\\.md instructions)");
 
     private static final Pattern QUESTION = Pattern.compile("(?m)(?:^|(?<=[.!?] ))(?:[^.!?\\n]|\\.(?=\\w)){3,160}\\?");
     private static final Pattern CURT = Pattern.compile("\\S+(?: \\S+)?[.!]");
@@ -63,10 +72,30 @@ final class AssistantChats {
     private final Set<String> names = new HashSet<>();
 
     /** Those that stand in no conversation: the file is one. */
-    private final List<Turn> loose = new ArrayList<>();
+    private final Conversation loose = new Conversation();
 
     /** @param day as in ISO 8601, perhaps with a time behind it; empty when it is not known */
-    private record Turn(boolean user, String text, String day) {}
+    private record Turn(String id, boolean user, String text, String day) {}
+
+    /** The turns of one conversation, as they come. */
+    private final class Conversation {
+        private final List<Turn> turns = new ArrayList<>();
+        private final ChatBranches branches = new ChatBranches();
+
+        void add(JsonNode record) {
+            branches.add(first(record, "uuid"), first(record, "parent_message_uuid", "parentUuid"));
+            turn(record).ifPresent(turn -> {
+                branches.spoken(turn.id, turn.user);
+                turns.add(turn);
+            });
+        }
+
+        /** @param leaf as in {@link ChatBranches#abandoned} */
+        List<Turn> holding(String leaf) {
+            Set<String> abandoned = branches.abandoned(leaf);
+            return turns.stream().filter(turn -> !abandoned.contains(turn.id)).toList();
+        }
+    }
 
     private AssistantChats(ZoneId zone, TextSink out) {
         this.zone = zone;
@@ -85,7 +114,7 @@ final class AssistantChats {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken())
                 if (token == JsonToken.START_OBJECT) reading.take(json.readValueAsTree());
         }
-        reading.write("", "", reading.loose);
+        reading.write("", "", reading.loose.holding(""));
         if (reading.names.isEmpty()) throw new NotConverted("it holds no conversation with an assistant");
     }
 
@@ -98,12 +127,15 @@ final class AssistantChats {
                         .findFirst()
                         .map(list -> list);
         if (messages.isEmpty()) {
-            turn(object).ifPresent(loose::add);
+            loose.add(object);
             return;
         }
-        List<Turn> turns = new ArrayList<>();
-        for (JsonNode message : messages.get()) turn(message).ifPresent(turns::add);
-        write(first(object, "title", "name"), first(object, "conversation_id", "uuid", "id"), turns);
+        Conversation conversation = new Conversation();
+        messages.get().forEach(conversation::add);
+        write(
+                first(object, "title", "name"),
+                first(object, "conversation_id", "uuid", "id"),
+                conversation.holding(first(object, "current_leaf_message_uuid")));
     }
 
     /** ChatGPT keeps a tree of all that was edited and drawn anew; its page shows the way to one leaf. */
@@ -122,7 +154,11 @@ final class AssistantChats {
 
     private Optional<Turn> turn(JsonNode record) {
         // the log of a session has each message within a record of its time
-        JsonNode message = record.path("message").has("role") ? record.path("message") : record;
+        JsonNode message = Stream.of("message", "payload")
+                .map(record::path)
+                .filter(inner -> inner.has("role"))
+                .findFirst()
+                .orElse(record);
         String role = message.at("/author/role").asText(first(message, "role", "sender", "from"));
         boolean hidden =
                 message.at("/metadata/is_visually_hidden_from_conversation").asBoolean()
@@ -133,7 +169,9 @@ final class AssistantChats {
                 .filter(words -> !words.isBlank())
                 .findFirst()
                 .orElse("");
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Turn(USERS.contains(role), text, day(record)));
+        return text.isEmpty() || INJECTED.matcher(text).lookingAt()
+                ? Optional.empty()
+                : Optional.of(new Turn(first(record, "uuid"), USERS.contains(role), text, day(record)));
     }
 
     private static String text(JsonNode content) {
@@ -224,7 +262,10 @@ final class AssistantChats {
         if (text.contains("PRIVATE KEY-----")) return Secrets.without(text) + "\n";
         StringBuilder all = new StringBuilder();
         String fence = "";
-        for (String line : CITATION.matcher(text).replaceAll("").lines().toList()) {
+        for (String line : CITATION.matcher(ENTITY.matcher(text).replaceAll("$1"))
+                .replaceAll("")
+                .lines()
+                .toList()) {
             fence = BlockMarks.fenceBehind(line, fence);
             String deeper = fence.isEmpty()
                     ? HEADING.matcher(line)

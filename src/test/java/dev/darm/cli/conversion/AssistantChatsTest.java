@@ -50,6 +50,64 @@ class AssistantChatsTest {
     }
 
     @Test
+    void aNameThatChatGptLinksStaysInItsSentence() throws Exception {
+        String said =
+                "It is made by \\ue200entity\\ue202[\\\"company\\\",\\\"Drehwerk\\\",\\\"of lathes\\\"]\\ue201 in Graz.";
+
+        assertThat(read("[{\"mapping\": {%s}}]".formatted(node("a", "", "assistant", said, "")))
+                        .getFirst()
+                        .text())
+                .contains("It is made by Drehwerk in Graz.");
+    }
+
+    private static String logged(String id, String parent, String role, String content) {
+        return """
+            {"uuid": "%s", "parentUuid": "%s", "message": {"role": "%s", "content": %s}}
+            """.formatted(id, parent, role, content);
+    }
+
+    @Test
+    void whatWasEditedIsLeftOutWithAllBehindItAndACallOfAToolEditsNothing() throws Exception {
+        String log = logged("a", "", "assistant", "\"The lathe needs oil.\"")
+                + logged("b", "a", "user", "\"We use lard.\"")
+                + logged("c", "b", "assistant", "\"Lard is noted.\"")
+                + logged("d", "a", "user", "\"We use HLP 32.\"")
+                + logged("e", "a", "user", "[{\"type\": \"tool_result\"}]")
+                + logged("f", "", "user", "\"The summary begins anew.\"");
+
+        assertThat(read(log).getFirst().text())
+                .contains("needs oil", "HLP 32", "begins anew")
+                .doesNotContainIgnoringCase("lard");
+    }
+
+    @Test
+    void ofTwoRepliesOfClaudeTheOneThatIsShownHolds() throws Exception {
+        String export = """
+            {"current_leaf_message_uuid": "b", "chat_messages": [
+              {"uuid": "a", "parent_message_uuid": "0", "sender": "human", "text": "We keep six hens."},
+              {"uuid": "b", "parent_message_uuid": "a", "sender": "assistant", "text": "They need three boxes."},
+              {"uuid": "c", "parent_message_uuid": "a", "sender": "assistant", "text": "They need nine boxes."}]}
+            """;
+
+        assertThat(read(export).getFirst().text()).contains("three boxes").doesNotContain("nine");
+    }
+
+    @Test
+    void ofASessionOfCodexOnlyWhatWasSaidIsRead() throws Exception {
+        String line = """
+            {"type": "response_item", "payload": {"role": "user", "content": [{"type": "input_text", "text": "%s"}]}}
+            """;
+
+        assertThat(read("{\"type\": \"session_meta\", \"payload\": {}}\n"
+                                + line.formatted("<environment_context>a shell</environment_context>")
+                                + line.formatted("The lathe is called Berta."))
+                        .getFirst()
+                        .text())
+                .endsWith("## User\n\nThe lathe is called Berta.\n\n")
+                .doesNotContain("shell");
+    }
+
+    @Test
     void ofAnExportOfChatGptOnlyWhatItsPageShowsIsRead() throws Exception {
         String nodes = String.join(
                 ",",
