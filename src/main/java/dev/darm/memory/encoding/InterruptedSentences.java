@@ -20,6 +20,10 @@ final class InterruptedSentences {
     private static final Pattern ADDRESS = Pattern.compile(
             "<?(?:https?://[^\\s<>]{3,300}|[\\w.+-]{1,64}@[\\w-]{1,64}\\.[\\w.-]{2,64})>?|\\[[^]]{1,200}]\\([^\\s)]{1,300}\\)\\.?");
 
+    /** With its sentence a secret would be given to whoever asks for it. */
+    private static final Pattern OF_A_SECRET = Pattern.compile(
+            "(?i)pass(?:w|phrase)|token|secret|credential|hook|\\bkeys?\\b|\\blogin\\b|://[^\\s/@]{1,300}@");
+
     private static final Pattern UNFINISHED = Pattern.compile(
             "(?i)(?:,|\\b(?:use|using|run|running|type|typing|enter|execute|call|try|with|by|via|is|command))$");
 
@@ -65,7 +69,7 @@ final class InterruptedSentences {
         return joined;
     }
 
-    /** A sentence that ends with a colon takes the paragraph behind it where that is nothing but an address, and not the first of several. */
+    /** A sentence that ends with a colon takes the paragraph behind it where that is nothing but an address, and not the first of several; no line of code or of a table does. */
     private static void joinAddress(List<String> lines, int at) {
         String lead = lines.get(at).stripTrailing();
         if (!lead.endsWith(":")
@@ -74,6 +78,9 @@ final class InterruptedSentences {
                 || !isAnAddress(lines, at + 2)
                 || at + 3 < lines.size() && !lines.get(at + 3).isBlank()
                 || isAnAddress(lines, BlockMarks.behindBlank(lines, at + 3))
+                || BlockMarks.indent(lead) >= MarkdownPassages.INSET
+                || lead.indexOf('|') >= 0
+                || OF_A_SECRET.matcher(lead + " " + lines.get(at + 2)).find()
                 || BlockMarks.heading(lead).isPresent()) return;
         lines.set(at, lead + " " + lines.get(at + 2).strip());
         lines.set(at + 2, "");

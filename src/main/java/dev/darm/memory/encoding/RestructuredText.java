@@ -41,6 +41,9 @@ final class RestructuredText {
     /** An item that gets its number by itself. */
     private static final Pattern NUMBERED = Pattern.compile("^(?<indent>\\s*)#\\. ");
 
+    /** A line whose break is kept; a row of a table has more bars. */
+    private static final Pattern OF_A_LINE_BLOCK = Pattern.compile("(\\s*+)\\| ++([^|]*[^|\\s])\\s*+");
+
     private static final Pattern OPTION = Pattern.compile("\\s++:[\\w-]++:(?:\\s.*)?");
 
     /** An item of Espressif's lists that holds for some chips only: {@code :esp32: - It has two cores.} */
@@ -151,6 +154,16 @@ final class RestructuredText {
         return code;
     }
 
+    /** The line at that index; of a line block without its bar, and with a semicolon where the next goes on with a list. */
+    private static String withoutBar(List<String> lines, int at) {
+        Matcher own = OF_A_LINE_BLOCK.matcher(lines.get(at));
+        if (!own.matches()) return lines.get(at);
+        boolean listed = at + 1 < lines.size()
+                && OF_A_LINE_BLOCK.matcher(lines.get(at + 1)).matches()
+                && ".,;:!?".indexOf(own.group(2).charAt(own.group(2).length() - 1)) < 0;
+        return own.group(1) + own.group(2) + (listed ? ";" : "");
+    }
+
     private static List<String> blocks(List<String> lines) {
         List<String> plain = new ArrayList<>();
         while (plain.size() < lines.size()) {
@@ -178,7 +191,7 @@ final class RestructuredText {
                                 lines, at + 1, remark.group(1).length());
                 while (plain.size() < end) plain.add("");
             } else {
-                plain.add(NUMBERED.matcher(line).replaceFirst("${indent}1. "));
+                plain.add(NUMBERED.matcher(withoutBar(lines, at)).replaceFirst("${indent}1. "));
             }
         }
         return plain;

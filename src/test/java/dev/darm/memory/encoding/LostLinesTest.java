@@ -30,6 +30,23 @@ class LostLinesTest {
         assertThat(ReadClaims.texts(named[0], named[1])).contains("The manual lies at: https://example.org/pump");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The password of the shed is:\n\nSummer@2026.home\n",
+                "The camera shows it at:\n\nhttps://ada:Summer@example.org/x\n"
+            })
+    void aSecretIsNotGivenItsSentence(String text) {
+        assertThat(ReadClaims.texts("a.md", text))
+                .noneMatch(claim -> claim.contains("The ") && claim.contains("Summer"));
+    }
+
+    @Test
+    void aLineBlockOfSphinxLosesItsBars() {
+        assertThat(ReadClaims.texts("a.rst", "Shed\n----\n\n:Rooms:\n    | Hall one\n    | Cellar two\n"))
+                .containsExactly("Shed: Rooms: Hall one; Cellar two.");
+    }
+
     @Test
     void theFirstOfSeveralAddressesIsNotAllThatIsAnnounced() {
         assertThat(ReadClaims.texts("a.md", "The mirrors are:\n\nhttps://a.example.org/x\n\nhttps://b.example.org/x\n"))
