@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Row;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -16,11 +17,18 @@ final class EmptyCell {
     /** As a row is read: {@code head: cell; head: cell}. */
     private static final Pattern HEAD = Pattern.compile("(?:^|; |: )([^:;]{1,60})(?=: )");
 
+    private static final Pattern ASKS_FOR_A_PRICE =
+            Pattern.compile("(?i)^how much\\b.{1,120}\\bcost\\b|^what is the (?:price|cost) of\\b");
+
+    private static final Pattern OF_MONEY = Pattern.compile(
+            "(?i)\\p{Sc}|pri[cxs]|prei[sz]|preci|co[sû]t|kost|fee|fare|charge|rate|rent|amount|total|value|sum|pa(?:y|id)|tarif|budget|each|month|year|eur|usd|gbp|chf|dollar|msrp");
+
     private EmptyCell() {}
 
-    /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has. */
+    /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has; or asks for a price, and nothing in the row is on money. */
     static boolean isAskedFor(Question question, Candidate row, List<Candidate> others) {
         Set<String> own = columns(row);
+        if (!own.isEmpty() && lacksThePrice(question, row)) return true;
         if (own.isEmpty() || !Collections.disjoint(own, askedFor(question))) return false;
         Set<String> lacking = new HashSet<>(question.terms());
         lacking.removeAll(row.terms());
@@ -30,6 +38,15 @@ final class EmptyCell {
                         .filter(other -> other.sources().getFirst().uri().equals(uri))
                         .map(EmptyCell::columns)
                         .anyMatch(columns -> columns.containsAll(own) && !Collections.disjoint(columns, lacking));
+    }
+
+    /** Any figure of a row would pass for one. */
+    private static boolean lacksThePrice(Question question, Candidate row) {
+        return ASKS_FOR_A_PRICE.matcher(question.text()).find()
+                && Row.of(row.claim().text()).cells().size() > 2
+                && !OF_MONEY.matcher(row.sources().getFirst().uri() + " " + row.heading() + " "
+                                + row.claim().text())
+                        .find();
     }
 
     /** Its terms without those that it gives a number for: "version 3" tells the row. */

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.claim.Headings;
+import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Asking;
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
@@ -198,7 +199,7 @@ final class Fit {
         if (tellsOnlyOfTheRole(text) || details.areLackingIn(text)) return false;
         // "old" is no term, so all on that name would answer
         if (kinds.asksHowOld() && kind(text) == Kinds.Finding.MISSING && !isVouchedFor(candidate)) return false;
-        return saysMore(text)
+        return saysMore(withoutItsSpeaker(candidate))
                 || kinds.asksForAWay() && kind(text) == Kinds.Finding.THERE
                 || isDatedByItsLog(candidate)
                 || isOfItsRelease(candidate)
@@ -304,6 +305,18 @@ final class Fit {
     /** Whether the reranker is all but sure of it. */
     static boolean isVouchedFor(Candidate candidate) {
         return candidate.likely().orElse(0) >= VOUCHED;
+    }
+
+    /** Who says it tells nothing more, unless that is asked. */
+    private String withoutItsSpeaker(Candidate candidate) {
+        String text = candidate.claim().text();
+        boolean spoken = candidate.said().filter(SaidAt::toTheMinute).isPresent()
+                || Headings.split(candidate.heading()).size() == 1;
+        String speaker =
+                Headings.split(candidate.heading()).stream().findFirst().orElse("") + ": ";
+        return spoken && question.asks() == Question.Asks.THING && text.startsWith(speaker)
+                ? text.substring(speaker.length())
+                : text;
     }
 
     private boolean saysMore(String text) {

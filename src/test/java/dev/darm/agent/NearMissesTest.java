@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.darm.memory.recall.Found;
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,33 @@ class NearMissesTest {
             var found = (Found.Context) agent.memory.look(sentence);
             return new MixUps(question, found.candidates())
                     .has(found.candidates().getFirst());
+        }
+    }
+
+    @Test
+    void aRowWithoutAPriceDoesNotTellWhatAThingCosts() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("parts.csv", "Quantity,Part,Shop\n1,Kestrel control board,Voltia\n4,Rubber foot,Gummix\n");
+            agent.learn("bought.csv", "Quantity,Part,Price\n1,Heron fan,14\n2,Steel rod,3\n");
+
+            assertThat(agent.ask("How much does the Kestrel control board cost?")
+                            .text())
+                    .isEmpty();
+            assertThat(agent.ask("What is the price of the Heron fan?").text()).contains("Price: 14");
+        }
+    }
+
+    @Test
+    void whoSaysTheQuestionOverAgainDoesNotAnswerIt() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("class.log", """
+                [14:19] <tjark> good evening to all of you
+                [14:20] <wiebke> there are two types of knot
+                [14:21] <tjark> the rope is wet
+                [14:22] <wiebke> we go on after the break
+                """);
+
+            assertThat(agent.ask("What are the two types of knot?").text()).isEmpty();
         }
     }
 
