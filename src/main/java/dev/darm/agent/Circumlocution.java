@@ -6,6 +6,7 @@ import dev.darm.memory.claim.LongTermEntry.Standing;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,9 +52,13 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
             "person|guy|wom[ae]n|m[ae]n|lady|dev|developer|member|candidate|attendee|guest|colleague|neighbou?r|chair(?:man|woman)?|president|scribe|secretary"
                     + "|treasurer|host|author|speaker|founder|maintainer|organi[sz]er|moderator|editor|owner|leader|head|contributor|volunteer");
 
-    /** Words that make a description one of somebody else. */
+    /** Words that make a description one of somebody else, or of what is not so. */
     private static final List<Pattern> TURNS = Stream.of(
-                    "not|never|cannot|\\p{L}+n['\u2019]t", "against", "former|previous|ex", "vice|deputy|assistant")
+                    "(?i)not|never|nobody|cannot|refused|declined|failed to|\\p{L}+n['\u2019]t",
+                    "against",
+                    "(?i)former|previous|ex|until|used to",
+                    "vice|deputy|assistant",
+                    "(?i)might|perhaps|maybe|offer(?:s|ed)? to|plan(?:s|ned)? to|hop(?:e|es|ed|ing) to")
             .map(Kinds::anyOf)
             .toList();
 
@@ -113,7 +119,7 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
             int end = Math.min(words.size() - 1, first + 2 + LONGEST_NOUN);
             for (int at = first + 2; at < end && isPartOfANoun(question, words.get(at - 1)); at++) {
                 Circumlocution one = new Circumlocution(question, words, first, at);
-                if (one.opensAClause()) all.add(one);
+                if (one.opensAClause() && !one.isWhatIsAskedFor()) all.add(one);
             }
         }
         all.sort(Comparator.comparing(one -> !one.isRelative()));
@@ -134,6 +140,16 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
                 || PARTICIPLE
                         .matcher(question.text().substring(opening.from(), opening.to()))
                         .matches();
+    }
+
+    /** As in "What is the limit for …?"; and "the people who …" have no name. */
+    private boolean isWhatIsAskedFor() {
+        return lower(words, clause - 1).equals("people")
+                || first == 2
+                        && lower(words, 0).equals("what")
+                        && Naming.isCopula(lower(words, 1))
+                        && !isOfAPerson()
+                        && !isRelative();
     }
 
     /** Whether its form leaves no doubt that it is one: "the default value of …" is in every other question. */
@@ -172,7 +188,7 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
                 : Optional.of(new Bridge(best.claim, terms(first, best.last), name, with(name, best), false));
     }
 
-    /** Whether the claim lacks a name of the clause, or a word of "of the choir", or only one of the two says "not", "against" or "deputy". */
+    /** Whether the claim lacks a name of the clause, or a word of "of the choir", or only one of the two says "not", "might" or "deputy". */
     private boolean isOnAnother(Match match) {
         Set<String> there = new HashSet<>(match.claim.terms());
         there.addAll(Terms.searchable(match.claim.heading()));
@@ -183,6 +199,7 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
                 .substring(words.get(first).from(), words.get(match.last).to());
         String said = NameInClaim.of(match.claim).upTo(terms(first, match.last));
         return !needed.stream().allMatch(term -> isIn(term, there))
+                || hasAnotherKind(match)
                 || TURNS.stream()
                         .anyMatch(turn -> turn.matcher(description).find()
                                 != turn.matcher(said).find());
@@ -197,20 +214,39 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
         double weight = weight(shared, found);
         boolean borneOut = (shared.size() > 1 || isOfAPerson())
                 && weight >= LEAST_SHARE * weight(asked, found)
-                && hasAny(claim, shared);
+                && hasAny(claim, shared)
+                && !isRepeatedBy(claim);
         return borneOut ? Optional.of(new Match(claim, last, weight)) : Optional.empty();
     }
 
-    /** The likeliest that the question does not have itself. */
     private Optional<String> name(Match match) {
         NameInClaim names = NameInClaim.of(match.claim);
         Set<String> described = terms(first, match.last);
         List<String> asked = Terms.of(question.text());
-        return (isOfAPerson()
-                        ? names.ofPeople(described)
-                        : names.ofThings(described, words.get(clause - 1).terms()))
-                .filter(name -> !asked.containsAll(Terms.carrying(name)))
-                .findFirst();
+        Predicate<String> isNew = name -> !asked.containsAll(Terms.carrying(name));
+        return isOfAPerson()
+                ? names.ofAPerson(described, isNew)
+                : names.ofAThing(described, words.get(clause - 1).terms(), isNew);
+    }
+
+    /** Whether the claim has "the plumber who" too: then it describes in the same way, and tells what is asked. */
+    private boolean isRepeatedBy(Candidate claim) {
+        List<String> said = Texts.lowerCaseWords(claim.claim().text());
+        return IntStream.range(1, said.size())
+                .anyMatch(at ->
+                        RELATIVES.contains(said.get(at)) && said.get(at - 1).equals(lower(words, clause - 1)));
+    }
+
+    /** Whether the claim has "staging cluster" for "production cluster". */
+    private boolean hasAnotherKind(Match match) {
+        List<String> said = Terms.of(match.claim.claim().text());
+        Set<String> all = match.claim.terms();
+        return IntStream.range(clause + 1, match.last)
+                .filter(at -> ARTICLES.contains(lower(words, at - 1)))
+                .filter(at -> !terms(at, at).isEmpty() && Collections.disjoint(terms(at, at), all))
+                .map(at -> Collections.indexOfSubList(said, words.get(at + 1).terms()))
+                .anyMatch(
+                        noun -> noun > 0 && !Terms.carrying(said.get(noun - 1)).isEmpty());
     }
 
     private String with(String name, Match match) {

@@ -10,14 +10,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names of whom or what a claim may speak, told by their form, the likeliest first: who says "I", the names and pieces of code in it, and the heading of a
- * sentence on "it".
+ * The name of whom or what a claim speaks, told by its form: who says "I", a word with a capital, a piece of code, or the heading of a sentence on "it".
  *
  * @param speaker empty where nobody is named as saying it
  * @param words of the claim, without its place and its speaker
@@ -29,7 +30,13 @@ record NameInClaim(String speaker, String words, String heading) {
     private static final Pattern TURN = Pattern.compile("@?(" + SPEAKER + "): (.*)", Pattern.DOTALL);
 
     private static final Pattern PARTS = Pattern.compile("(?<=[;.!?\u2024]) ");
-    private static final Pattern OF_ONESELF = Pattern.compile("(?i)\\b(?:I|my|me)\\b");
+    private static final Pattern OF_ONESELF = Pattern.compile("(?i)\\b(?:I|my name)\\b");
+
+    /** Beside these a name is that of a relative, or of who only tells or asks. */
+    private static final Pattern OF_ANOTHER = Pattern.compile(
+            "\\p{Lu}\\p{Ll}++['\u2019]s |\\b(?:[Ss]ome(?:body|one)|[Aa]ccording to|(?:asked|wondered) (?:who|whether|if)|I (?:think|heard|guess))\\b");
+
+    private static final Pattern ABBREVIATION = Pattern.compile("\\p{Lu}{1,4}s?");
     private static final Pattern POINTS = Pattern.compile("(?i)^(?:it|its|this|they|their)\\b|\\bthese\\b");
 
     /** A handle, or words with a capital that is not the first of an abbreviation. */
@@ -58,30 +65,44 @@ record NameInClaim(String speaker, String words, String heading) {
                 : new NameInClaim(isNoCommonWord(speaker) ? speaker : "", text, heading);
     }
 
-    /** @param described the terms by which somebody is described */
-    Stream<String> ofPeople(Collection<String> described) {
-        if (!Row.of(words).cells().isEmpty()) return Stream.empty();
+    /**
+     * The only one of whom the sentence with the {@code described} terms speaks, be it who says "I".
+     *
+     * @param isNew tells the names that the question does not have
+     */
+    Optional<String> ofAPerson(Collection<String> described, Predicate<String> isNew) {
         String part = partOn(described);
-        return Stream.of(
-                        Stream.of(speaker).filter(_ -> OF_ONESELF.matcher(part).find()),
-                        in(part, OF_A_PERSON),
-                        Stream.of(speaker))
-                .flatMap(names -> names);
+        if (!Row.of(words).cells().isEmpty() || OF_ANOTHER.matcher(part).find()) return Optional.empty();
+        Stream<String> self =
+                Stream.of(speaker).filter(_ -> OF_ONESELF.matcher(part).find());
+        return only(Stream.concat(self, in(part, OF_A_PERSON)).filter(isNew).toList());
     }
 
-    /** @param noun the terms of the word for the kind of thing: of a row the cell in the column of that name is meant */
-    Stream<String> ofThings(Collection<String> described, List<String> noun) {
+    /**
+     * The same for a thing; where the sentence names none, its heading.
+     *
+     * @param noun the terms of the word for the kind of thing: of a row the cell in the column of that name is meant
+     */
+    Optional<String> ofAThing(Collection<String> described, List<String> noun, Predicate<String> isNew) {
         List<Row.Cell> cells = Row.of(words).cells();
         if (!cells.isEmpty())
-            return cells.stream().filter(cell -> cell.isNamedBy(noun)).map(Row.Cell::value);
-        List<String> above =
-                NAMING_HEADING.matcher(heading).matches() && !heading.equals(speaker) ? List.of(heading) : List.of();
-        return Stream.of(
-                        above.stream().filter(_ -> POINTS.matcher(words).find()),
-                        in(partOn(described), OF_A_THING),
-                        in(words, OF_A_THING),
-                        above.stream())
-                .flatMap(names -> names);
+            return only(cells.stream()
+                    .filter(cell -> cell.isNamedBy(noun))
+                    .map(Row.Cell::value)
+                    .filter(isNew)
+                    .toList());
+        List<String> names = in(partOn(described), OF_A_THING).filter(isNew).toList();
+        List<String> inFull =
+                names.stream().filter(ABBREVIATION.asMatchPredicate().negate()).toList();
+        if (!names.isEmpty() && !POINTS.matcher(words).find()) return only(inFull.isEmpty() ? names : inFull);
+        return Optional.of(heading)
+                .filter(NAMING_HEADING.asMatchPredicate())
+                .filter(name -> !name.equals(speaker) && isNew.test(name));
+    }
+
+    /** Of two no form tells which did it to the other. */
+    private static Optional<String> only(List<String> names) {
+        return names.stream().findFirst().filter(first -> names.stream().allMatch(first::equalsIgnoreCase));
     }
 
     /** The sentence that has most of the {@code terms}, up to the last of them. */

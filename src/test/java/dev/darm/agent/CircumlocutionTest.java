@@ -24,6 +24,8 @@ class CircumlocutionTest {
 
         Baldur promised, if nobody objects, to repaint the trailer before the regatta.
 
+        The plumber who fixed the boiler charged 240 euros.
+
         ## People
 
         Ottilie works at the shipyard in Kappeln.
@@ -56,9 +58,13 @@ class CircumlocutionTest {
     @SuppressWarnings("NullAway.Init")
     private static AgentWithNotes agent;
 
+    @SuppressWarnings("NullAway.Init")
+    private static Sentences sentences;
+
     @BeforeAll
     static void learn() throws IOException {
-        agent = new AgentWithNotes(Optional.of(new Sentences()));
+        sentences = new Sentences();
+        agent = new AgentWithNotes(Optional.of(sentences));
         agent.learn("minutes.md", MINUTES);
         agent.learn("channel.log", CHAT);
         agent.learn("clocks.md", MANUAL);
@@ -94,6 +100,32 @@ class CircumlocutionTest {
             })
     void neitherTheStepNorWhatIsSaidOfAnotherIsAnAnswer(String question) throws IOException {
         assertThat(agent.ask(question).text()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        Unlike Sanna, Bruno passed the radio exam.                 | passed the radio exam
+        Sanna might paint the long fence.                          | painted the long fence
+        Sanna refused to sign the new lease.                       | signed the new lease
+        Until 2019 Sanna kept the cash book.                       | keeps the cash book
+        Sanna's brother donated the old piano.                     | donated the old piano
+        Somebody broke the tall mast, as we heard from Sanna.      | broke the tall mast
+        Last week Sanna, at long last, rebuilt the staging cluster. | rebuilt the production cluster
+        """)
+    void aNameThatOnlyStandsBesideTheDeedIsNoStep(String sentence, String deed) throws IOException {
+        try (AgentWithNotes own = new AgentWithNotes(Optional.of(sentences))) {
+            own.learn("notes.md", sentence + "\n\nSanna lives in Eutin.\n\nBruno lives in Malente.\n");
+
+            assertThat(own.ask("Where does the person who " + deed + " live?").text())
+                    .doesNotContain("Eutin");
+        }
+    }
+
+    @Test
+    void aClaimThatDescribesAsTheQuestionDoesAnswersIt() throws IOException {
+        assertThat(agent.ask("What did we pay the plumber who fixed the boiler?")
+                        .text())
+                .contains("240 euros");
     }
 
     @Test
