@@ -1,6 +1,7 @@
 package dev.darm.cli;
 
 import dev.darm.cli.deployment.Failure;
+import dev.darm.cli.deployment.NodeUrl;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.AgentToken;
 import dev.darm.gateway.port.Right;
@@ -15,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +43,8 @@ import picocli.CommandLine.Spec;
 final class AgentCommand implements Callable<Integer> {
 
     static final int MOST_DAYS = 3_650;
+
+    private static final Pattern LOOPBACK = Pattern.compile("https?://(?:127\\.|localhost:|\\[::1])");
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -109,12 +113,19 @@ final class AgentCommand implements Callable<Integer> {
                         until,
                         link
                                 ? "So may whoever gets the link."
+                                        + (LOOPBACK.matcher(console()).lookingAt()
+                                                ? " It opens on this machine only; --node names another address."
+                                                : "")
                                 : "Use it as DARM_TOKEN, --token or Authorization: Bearer …");
         return ExitCode.OK.code();
     }
 
+    private String console() {
+        return NodeUrl.of(target.addresses().getFirst());
+    }
+
     /** A browser sends nothing of what stands behind the "#", so the token gets into no log of a proxy. */
     private String linkWith(String token) {
-        return target.addresses().getFirst() + "/darm#login?token=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
+        return console() + "/darm#login?token=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
     }
 }

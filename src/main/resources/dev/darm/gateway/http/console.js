@@ -110,7 +110,9 @@ function followLink() {
   history.replaceState(null, "", location.pathname + "#documents");
   openDoor();
   $("token").value = linked;
-  $("door-link").textContent = `The link has filled in the token of ${speaker(linked) ?? "a node"}.`;
+  // no sentence of a stranger's stands in this dialog
+  const name = speaker(linked)?.match(/^\S{1,64}$/)?.[0];
+  $("door-link").textContent = name ? `The link has filled in the token of ${name}.` : "The link has filled in a token.";
 }
 
 function showLogin() {
