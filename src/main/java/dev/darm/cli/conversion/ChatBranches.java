@@ -34,6 +34,8 @@ final class ChatBranches {
      * @param leaf the message that is shown last; where it is not known, the later of two turns holds
      */
     Set<String> abandoned(String leaf) {
+        // where all name one parent that is no message, that tells nothing
+        if (parents.values().stream().noneMatch(parents::containsKey)) return Set.of();
         Set<String> shown = new HashSet<>();
         for (String id = leaf; parents.containsKey(id) && shown.add(id); ) id = parents.get(id);
         record Place(String parent, boolean byTheUser) {}

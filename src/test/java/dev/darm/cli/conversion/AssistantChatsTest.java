@@ -81,6 +81,13 @@ class AssistantChatsTest {
     }
 
     @Test
+    void turnsThatAllNameOneUnknownParentReplaceNothing() throws Exception {
+        String log = logged("a", "0", "user", "\"We own a lathe.\"") + logged("b", "0", "user", "\"We own a mill.\"");
+
+        assertThat(read(log).getFirst().text()).contains("lathe", "mill");
+    }
+
+    @Test
     void ofTwoRepliesOfClaudeTheOneThatIsShownHolds() throws Exception {
         String export = """
             {"current_leaf_message_uuid": "b", "chat_messages": [
