@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.Deployment;
 import dev.darm.cli.deployment.Failure;
 import dev.darm.cli.deployment.Interruption;
@@ -70,13 +71,16 @@ public final class ClaimsCommand implements Callable<Integer> {
             throw new Failure(ExitCode.USAGE, "--list runs no scenario; leave out either it, or SCENARIO and --whole");
         if (!files.isEmpty()) return runScenarios().code();
         PrintWriter out = spec.commandLine().getOut();
-        List<PaperClaim> claims = PaperClaim.all();
-        // a run names the figures that it measures
-        ClaimList.print(
-                claims.stream()
-                        .filter(claim -> list || !(claim.finding() instanceof PaperClaim.Simulated))
-                        .toList(),
-                out);
+        List<PaperClaim> claims;
+        try (var _ = CommandSilence.waitingFor("the figures that are computed")) {
+            claims = PaperClaim.all();
+            // a run names the figures that it measures
+            ClaimList.print(
+                    claims.stream()
+                            .filter(claim -> list || !(claim.finding() instanceof PaperClaim.Simulated))
+                            .toList(),
+                    out);
+        }
         if (!list) out.printf("%nMeasured by scenarios%n=====================%n");
         ExitCode code = list ? ExitCode.OK : runScenarios();
         if (code != ExitCode.INTERRUPTED) ClaimList.printCounts(claims, out);
