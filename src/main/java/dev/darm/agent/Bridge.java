@@ -40,7 +40,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     private static final Set<String> PREPOSITIONS = Set.of("on", "in", "at", "for", "to", "with", "from", "by");
 
     /** A longer text is no question that describes one thing. */
-    private static final int MOST_CHARS = 400;
+    static final int MOST_CHARS = 400;
 
     /** The descriptions in {@code text} that {@code found} has a name for, in either direction. */
     static List<Bridge> all(String text, Found.Context found, List<RelationLaw> laws) {
@@ -244,7 +244,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         // "the treasurer of the sailing club": the claim or its headings must say of what
         Predicate<QuestionWord> told =
                 word -> naming.further().containsAll(word.terms()) || place.containsAll(word.terms());
-        while (first > 0 && isInformative(words.get(first - 1), question) && told.test(words.get(first - 1))) first--;
+        while (first > 0 && words.get(first - 1).isInformative(question) && told.test(words.get(first - 1))) first--;
         while (lower(words, first - 1).equals("s") && first > 1 && told.test(words.get(first - 2))) first -= 2;
         while (isLarge(words, first, question)
                 && isLarge(words, first - 1, question)
@@ -255,15 +255,15 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                 return Optional.empty();
             last = of;
             while (last + 1 < words.size()
-                    && isInformative(words.get(last + 1), question)
+                    && words.get(last + 1).isInformative(question)
                     && told.test(words.get(last + 1))) last++;
             // "of the sailing club" is not "of the sailing school"
             if (last + 1 < words.size()
-                    && isInformative(words.get(last + 1), question)
+                    && words.get(last + 1).isInformative(question)
                     && naming.goesOnAfter(words.get(last).terms())) return Optional.empty();
         }
         for (int at = first; at <= last; at++)
-            if (!found.contains(at) && isInformative(words.get(at), question) && !told.test(words.get(at)))
+            if (!found.contains(at) && words.get(at).isInformative(question) && !told.test(words.get(at)))
                 return Optional.empty();
         // "the manager of Pim Aldous" goes on where the claim was taken by its first names, "of Pim Oakes" is another
         while (isLarge(words, last, question) && isLarge(words, last + 1, question))
@@ -340,7 +340,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         int noun = relative ? at - 2 : at - 1;
         if (noun > 0
                 && ARTICLES.contains(lower(words, noun - 1))
-                && (relative || isInformative(words.get(noun), question))) return noun - 1;
+                && (relative || words.get(noun).isInformative(question))) return noun - 1;
         // "the founder of Acme", "Acme's founder"
         return definite && Naming.isDoer(lower(words, first)) || owned ? at : -1;
     }
@@ -349,9 +349,5 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
         for (int at = 0; at < words.size(); at++)
             for (String asked : words.get(at).terms()) if (Naming.same(asked, term)) return at;
         return -1;
-    }
-
-    private static boolean isInformative(QuestionWord word, Question question) {
-        return word.terms().stream().anyMatch(question.words()::containsKey);
     }
 }

@@ -76,9 +76,6 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
     /** A longer claim may well answer in other words than the question has. In characters; chosen. */
     private static final int LONGEST_STEP = 240;
 
-    /** A longer text is no question that describes one thing. */
-    private static final int MOST_CHARS = 400;
-
     /**
      * How far a claim bears a description out.
      *
@@ -110,7 +107,7 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
 
     /** Those with a relative pronoun first. */
     private static List<Circumlocution> in(Question question) {
-        if (question.language() != Language.ENGLISH || question.text().length() > MOST_CHARS) return List.of();
+        if (question.language() != Language.ENGLISH || question.text().length() > Bridge.MOST_CHARS) return List.of();
         List<QuestionWord> words = QuestionWord.allOf(question.text());
         List<Circumlocution> all = new ArrayList<>();
         for (int first = 0; first < words.size(); first++) {
@@ -127,7 +124,7 @@ record Circumlocution(Question question, List<QuestionWord> words, int first, in
     }
 
     private static boolean isPartOfANoun(Question question, QuestionWord word) {
-        return word.terms().stream().anyMatch(question.words()::containsKey)
+        return word.isInformative(question)
                 || PERSON.matcher(word.lower()).matches()
                 || EMPTY_NOUNS.contains(word.lower());
     }

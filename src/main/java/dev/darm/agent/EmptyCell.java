@@ -28,8 +28,9 @@ final class EmptyCell {
     /** Whether {@code question} names no column that {@code row} has, and one that another row of its document among {@code others} has; or asks for a price, and nothing in the row is on money. */
     static boolean isAskedFor(Question question, Candidate row, List<Candidate> others) {
         Set<String> own = columns(row);
-        if (!own.isEmpty() && lacksThePrice(question, row)) return true;
-        if (own.isEmpty() || !Collections.disjoint(own, askedFor(question))) return false;
+        if (own.isEmpty()) return false;
+        if (lacksThePrice(question, row)) return true;
+        if (!Collections.disjoint(own, askedFor(question))) return false;
         Set<String> lacking = new HashSet<>(question.terms());
         lacking.removeAll(row.terms());
         String uri = row.sources().getFirst().uri();

@@ -310,13 +310,13 @@ final class Fit {
     /** Who says it tells nothing more, unless that is asked. */
     private String withoutItsSpeaker(Candidate candidate) {
         String text = candidate.claim().text();
-        boolean spoken = candidate.said().filter(SaidAt::toTheMinute).isPresent()
-                || Headings.split(candidate.heading()).size() == 1;
-        String speaker =
-                Headings.split(candidate.heading()).stream().findFirst().orElse("") + ": ";
-        return spoken && question.asks() == Question.Asks.THING && text.startsWith(speaker)
-                ? text.substring(speaker.length())
-                : text;
+        if (question.asks() != Question.Asks.THING) return text;
+        List<String> headings = Headings.split(candidate.heading());
+        String speaker = (headings.isEmpty() ? "" : headings.getFirst()) + ": ";
+        boolean spoken = text.startsWith(speaker)
+                && (headings.size() == 1
+                        || candidate.said().filter(SaidAt::toTheMinute).isPresent());
+        return spoken ? text.substring(speaker.length()) : text;
     }
 
     private boolean saysMore(String text) {

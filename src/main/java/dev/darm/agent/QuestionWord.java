@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.encoding.Terms;
+import dev.darm.memory.recall.Question;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -22,6 +23,11 @@ record QuestionWord(String lower, List<String> terms, int from, int to) {
                 .map(word -> new QuestionWord(
                         word.group().toLowerCase(Locale.ROOT), Terms.of(word.group()), word.start(), word.end()))
                 .toList();
+    }
+
+    /** Whether it has one of the informative terms of {@code question}. */
+    boolean isInformative(Question question) {
+        return terms.stream().anyMatch(question.words()::containsKey);
     }
 
     /** The word at that place in lower case; empty outside {@code words}. */

@@ -52,13 +52,20 @@ final class InterruptedSentences {
     private static void joinCommand(List<String> lines, int at) {
         String lead = lines.get(at).stripTrailing();
         if (!lead.endsWith(":") && !(breaksOff(lead) && UNFINISHED.matcher(lead).find())
-                || at + 2 >= lines.size()
-                || !lines.get(at + 1).isBlank()
-                || BlockMarks.heading(lead).isPresent()) return;
-        String command = lines.get(at + 2).strip();
-        if (!COMMAND.matcher(command).matches()
-                || at + 3 < lines.size() && !lines.get(at + 3).isBlank()) return;
-        lines.set(at, lead + " " + command);
+                || !standsAboveALoneLine(lines, at)) return;
+        if (COMMAND.matcher(lines.get(at + 2).strip()).matches()) takeLoneLine(lines, at);
+    }
+
+    /** Whether the line {@code at} is no heading, and the next paragraph begins behind one blank line and has one line. */
+    private static boolean standsAboveALoneLine(List<String> lines, int at) {
+        return at + 2 < lines.size()
+                && lines.get(at + 1).isBlank()
+                && (at + 3 == lines.size() || lines.get(at + 3).isBlank())
+                && BlockMarks.heading(lines.get(at).stripTrailing()).isEmpty();
+    }
+
+    private static void takeLoneLine(List<String> lines, int at) {
+        lines.set(at, lines.get(at).stripTrailing() + " " + lines.get(at + 2).strip());
         lines.set(at + 2, "");
     }
 
@@ -73,17 +80,13 @@ final class InterruptedSentences {
     private static void joinAddress(List<String> lines, int at) {
         String lead = lines.get(at).stripTrailing();
         if (!lead.endsWith(":")
-                || at + 2 >= lines.size()
-                || !lines.get(at + 1).isBlank()
+                || !standsAboveALoneLine(lines, at)
                 || !isAnAddress(lines, at + 2)
-                || at + 3 < lines.size() && !lines.get(at + 3).isBlank()
                 || isAnAddress(lines, BlockMarks.behindBlank(lines, at + 3))
                 || BlockMarks.indent(lead) >= MarkdownPassages.INSET
                 || lead.indexOf('|') >= 0
-                || OF_A_SECRET.matcher(lead + " " + lines.get(at + 2)).find()
-                || BlockMarks.heading(lead).isPresent()) return;
-        lines.set(at, lead + " " + lines.get(at + 2).strip());
-        lines.set(at + 2, "");
+                || OF_A_SECRET.matcher(lead + " " + lines.get(at + 2)).find()) return;
+        takeLoneLine(lines, at);
     }
 
     private static boolean isAnAddress(List<String> lines, int at) {
