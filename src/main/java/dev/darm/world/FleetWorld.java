@@ -7,7 +7,11 @@ import dev.darm.metrics.Meters;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +121,29 @@ public final class FleetWorld implements World {
     @Override
     public String version() {
         return Objects.requireNonNullElse(FleetWorld.class.getPackage().getImplementationVersion(), "development");
+    }
+
+    /** By the size and time of its jar, and the Java that runs it; none when it runs from its classes. */
+    @Override
+    public Optional<String> build() {
+        try {
+            Path jar = Path.of(FleetWorld.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            BasicFileAttributes file = Files.readAttributes(jar, BasicFileAttributes.class);
+            return file.isRegularFile()
+                    ? Optional.of(String.join(
+                            " ",
+                            version(),
+                            String.valueOf(file.size()),
+                            file.lastModifiedTime().toString(),
+                            Runtime.version().toString()))
+                    : Optional.empty();
+        } catch (IOException | URISyntaxException | IllegalArgumentException | FileSystemNotFoundException unknown) {
+            return Optional.empty();
+        }
     }
 
     /** The JVM tells the load since it was last asked, by whoever: asked twice in a row it would tell that of a moment. */

@@ -74,6 +74,11 @@ public interface World {
         return "simulated";
     }
 
+    /** Tells the program that runs from any other build of it, also of the same version; empty where nothing does, as in a simulator. */
+    default Optional<String> build() {
+        return Optional.empty();
+    }
+
     /** The meters of this node. In a world that has none of its own, nobody reads them. */
     default Meters meters() {
         return new Meters();

@@ -57,8 +57,8 @@ import org.jspecify.annotations.Nullable;
  * Memories by their words: Lucene, BM25F over claim text, heading and URI (Robertson, Zaragoza and Taylor 2004).
  *
  * <p>Fields are cut by {@link Terms}, the same as questions are, so that a word which {@link dev.darm.agent.Extraction}
- * will look for is found here under the same stem. The index is derived: opening it clears it. Nothing is committed but by
- * {@link #purge}; a search opens the near-real-time reader anew when something changed. Merges run in the caller's thread. One thread at
+ * will look for is found here under the same stem. The index is derived: of what the last run left only {@linkplain KeptWords what is put again} stays. Nothing is committed but by
+ * {@link #purge} and {@link #keep}; a search opens the near-real-time reader anew when something changed. Merges run in the caller's thread. One thread at
  * a time.
  */
 public final class LexicalIndex implements AutoCloseable {
@@ -110,6 +110,7 @@ public final class LexicalIndex implements AutoCloseable {
 
     private final IndexWriter writer;
     private final SearcherManager searchers;
+    private final KeptWords kept = new KeptWords();
     private boolean changed;
 
     /** Those of the index as it was last searched; null once it has changed. */
@@ -164,25 +165,54 @@ public final class LexicalIndex implements AutoCloseable {
             Map<String, String> meant,
             Map<String, Integer> having) {}
 
+    /** One that begins empty, whatever is there. */
     LexicalIndex(Directory directory) throws IOException {
-        // not even looked at: a damaged file of the last run must not keep this one from starting
-        for (String file : directory.listAll()) directory.deleteFile(file);
+        this(directory, Optional.empty());
+    }
+
+    /** @param build of this program, where it can be told from any other: the index that it left is opened */
+    LexicalIndex(Directory directory, Optional<String> build) throws IOException {
+        boolean goesOn = build.isPresent() && KeptWords.revive(directory, build.get());
+        // a damaged file of the last run must not keep this one from starting
+        if (!goesOn) for (String file : directory.listAll()) directory.deleteFile(file);
         IndexWriterConfig config = new IndexWriterConfig()
-                .setOpenMode(IndexWriterConfig.OpenMode.CREATE)
+                .setOpenMode(goesOn ? IndexWriterConfig.OpenMode.APPEND : IndexWriterConfig.OpenMode.CREATE)
                 .setMergeScheduler(new SerialMergeScheduler())
                 // or a purge passes over segments of which less than a tenth was removed
                 .setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0))
                 .setRAMBufferSizeMB(RAM_MIB)
                 .setCommitOnClose(false);
         this.writer = new IndexWriter(directory, config);
+        build.ifPresent(id -> KeptWords.sign(writer, id));
         // The files of the last run stay until a commit says that they are not wanted.
         writer.commit();
         this.searchers = new SearcherManager(writer, null);
+        IndexSearcher searcher = searchers.acquire();
+        try {
+            kept.read(searcher.getIndexReader(), KEY_OF);
+        } finally {
+            searchers.release(searcher);
+        }
+    }
+
+    /** Removes what the last run left and this one has not put again; whether there was such. It comes before the first search. */
+    boolean sweep() throws IOException {
+        List<MemoryKey> rest = kept.takeRest();
+        for (MemoryKey key : rest) remove(key);
+        return !rest.isEmpty();
+    }
+
+    /** Writes all that was put for the next run. */
+    void keep() throws IOException {
+        writer.commit();
     }
 
     /** Adds the memory, or replaces what was there under its key. Of a message, whose heading ends with a time of day, the line counts. */
     void put(MemoryKey key, String claim, String heading, String uri, int line) throws IOException {
+        long digest = KeptWords.digest(claim, heading, uri, line);
+        if (kept.confirm(key, digest)) return;
         Document document = new Document();
+        KeptWords.mark(document, digest);
         document.add(new StringField(KEY, key.toString(), Field.Store.NO));
         document.add(new BinaryDocValuesField(KEY_OF, new BytesRef(key.toString())));
         List<String> said = terms(claim);
@@ -220,6 +250,7 @@ public final class LexicalIndex implements AutoCloseable {
     }
 
     void remove(MemoryKey key) throws IOException {
+        kept.drop(key);
         writer.deleteDocuments(new Term(KEY, key.toString()));
         changed = true;
     }

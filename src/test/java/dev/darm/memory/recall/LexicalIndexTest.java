@@ -14,9 +14,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.apache.lucene.store.Directory;
+import org.apache.lucene.store.FilterDirectory;
 import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,6 +170,113 @@ class LexicalIndexTest {
 
         assertThat(find("buoy")).isEmpty();
         assertThat(index.size()).isZero();
+    }
+
+    private void reopen(String build) throws IOException {
+        index.close();
+        index = new LexicalIndex(directory, Optional.of(build));
+    }
+
+    private void keepThreeClaims() throws IOException {
+        reopen("a");
+        index.put(key(Tier.LTM, 1), "The buoy is red.", "Harbour", "a.md", 1);
+        index.put(key(Tier.LTM, 2), "The walrus is asleep.", "Harbour", "a.md", 2);
+        index.put(key(Tier.LTM, 3), "The ferry is late.", "Harbour", "a.md", 3);
+        index.keep();
+    }
+
+    @Test
+    void ofAKeptIndexOnlyWhatIsPutAgainStaysAndAsItIsNow() throws IOException {
+        keepThreeClaims();
+        reopen("a");
+        assertThat(index.size()).isEqualTo(3);
+
+        index.put(key(Tier.LTM, 1), "The buoy is red.", "Harbour", "a.md", 1);
+        index.put(key(Tier.LTM, 3), "The ferry is late.", "Timetable", "a.md", 3);
+        assertThat(index.sweep()).isTrue();
+        index.purge();
+
+        assertThat(find("harbour")).containsExactly(key(Tier.LTM, 1));
+        assertThat(find("timetable")).containsExactly(key(Tier.LTM, 3));
+        try (DirectoryReader files = DirectoryReader.open(directory)) {
+            assertThat(files.docFreq(new Term(LexicalIndex.TEXT, "walrus"))).isZero();
+        }
+    }
+
+    @Test
+    void whatWasRemovedIsIndexedWhenItComesBack() throws IOException {
+        keepThreeClaims();
+        reopen("a");
+
+        index.remove(key(Tier.LTM, 1));
+        index.put(key(Tier.LTM, 1), "The buoy is red.", "Harbour", "a.md", 1);
+        index.sweep();
+        index.put(key(Tier.LTM, 2), "The walrus is asleep.", "Harbour", "a.md", 2);
+
+        assertThat(find("harbour")).containsExactlyInAnyOrder(key(Tier.LTM, 1), key(Tier.LTM, 2));
+    }
+
+    @Test
+    void aKeptIndexWeighsAsOneThatIsMadeAnew() throws IOException {
+        keepThreeClaims();
+        double anew = weightOf("buoy");
+        index.put(key(Tier.STM, 4), "The buoy is gone.", "", "a.md", 4);
+        index.keep();
+        index.remove(key(Tier.STM, 4));
+        index.keep();
+
+        reopen("a");
+
+        assertThat(weightOf("buoy")).isEqualTo(anew);
+    }
+
+    @Test
+    void whereTheDiskHasNoRoomBesideAKeptIndexItBeginsEmpty() throws IOException {
+        keepThreeClaims();
+        index.put(key(Tier.LTM, 4), "The tide is out.", "Harbour", "a.md", 4);
+        index.keep();
+        index.close();
+        Directory full = new FilterDirectory(directory) {
+            @Override
+            public IndexOutput createOutput(String name, IOContext context) throws IOException {
+                if (listAll().length > 0) throw new IOException("No space left on device");
+                return super.createOutput(name, context);
+            }
+        };
+
+        index = new LexicalIndex(full, Optional.of("a"));
+
+        assertThat(index.size()).isZero();
+    }
+
+    @Test
+    void theIndexOfAnotherBuildIsNotUsed() throws IOException {
+        keepThreeClaims();
+
+        reopen("b");
+
+        assertThat(index.size()).isZero();
+    }
+
+    @Test
+    void noFileOfAKeptIndexMayHaveAWrongBit() throws IOException {
+        keepThreeClaims();
+        index.close();
+
+        for (String hurt : directory.listAll()) {
+            Directory copy = new ByteBuffersDirectory();
+            for (String name : directory.listAll())
+                try (IndexInput from = directory.openInput(name, IOContext.DEFAULT);
+                        IndexOutput to = copy.createOutput(name, IOContext.DEFAULT)) {
+                    byte[] bytes = new byte[(int) from.length()];
+                    from.readBytes(bytes, 0, bytes.length);
+                    if (name.equals(hurt)) bytes[bytes.length / 2] ^= 1;
+                    to.writeBytes(bytes, bytes.length);
+                }
+            try (LexicalIndex damaged = new LexicalIndex(copy, Optional.of("a"))) {
+                assertThat(damaged.size()).as(hurt).isZero();
+            }
+        }
     }
 
     @Test
