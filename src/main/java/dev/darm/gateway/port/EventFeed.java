@@ -43,7 +43,16 @@ final class EventFeed {
         streams.second().runForeach(event -> {}, materializer);
         system.systemActorOf(feed(streams.first()), "gateway-events", akka.actor.typed.Props.empty());
         // the hub goes at the pace of its slowest reader, so each loses by itself
-        return new EventFeed(streams.second().buffer(buffer, OverflowStrategy.dropHead()));
+        return new EventFeed(
+                streams.second().buffer(buffer, OverflowStrategy.dropHead()).map(EventFeed::cautioned));
+    }
+
+    /** Only for who listens: a start tells of all of memory, and nobody does. */
+    private static EventView cautioned(EventView event) {
+        if (!(event.data().get("text") instanceof String text) || !Deception.orders(text)) return event;
+        Map<String, Object> data = new LinkedHashMap<>(event.data());
+        data.put("caution", Deception.WARNING);
+        return new EventView(event.id(), event.type(), data);
     }
 
     Source<EventView, NotUsed> source() {
@@ -88,7 +97,6 @@ final class EventFeed {
             case MemoryNews.Learned(var entry) -> {
                 data.put("id", entry.commitment().hex());
                 data.put("text", entry.claim().text());
-                if (Deception.orders(entry.claim().text())) data.put("caution", Deception.WARNING);
                 data.put("standing", entry.standing().name());
                 data.put("height", entry.height());
                 entry.supersededBy().ifPresent(winner -> data.put("supersededBy", winner.hex()));

@@ -138,9 +138,12 @@ final class Engrams {
         };
     }
 
-    /** Joins a fact with its body; returns the entries that changed. */
-    List<LongTermEntry> join(Disclosure disclosure) {
-        Hash commitment = disclosure.commitment();
+    /**
+     * Joins a fact with its body; returns the entries that changed.
+     *
+     * @param commitment that of {@code disclosure}, which the caller has: it is a hash of all its bytes
+     */
+    List<LongTermEntry> join(Hash commitment, Disclosure disclosure) {
         Fact fact = facts.get(commitment);
         if (fact == null || fact.opening().isPresent() || fact.burial().isPresent()) return List.of();
         facts.put(commitment, fact.with(disclosure));

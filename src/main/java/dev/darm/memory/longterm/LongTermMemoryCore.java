@@ -275,8 +275,10 @@ public final class LongTermMemoryCore {
         TreeMap<Hash, Set<String>> joined = new TreeMap<>();
         TreeSet<Hash> leftOut = new TreeSet<>();
         for (Disclosure disclosure : disclosures) {
-            if (pending.remove(disclosure.commitment()) == null) continue;
-            note(changed, engrams.join(disclosure));
+            Hash commitment = disclosure.commitment();
+            if (pending.remove(commitment) == null) continue;
+            note(changed, engrams.join(commitment, disclosure));
+            if (replayed) continue;
             if (engrams.isLeftOut(disclosure))
                 leftOut.add(disclosure.body().claim().id());
             joined.computeIfAbsent(disclosure.body().claim().id(), none -> new TreeSet<>())
