@@ -51,6 +51,9 @@ final class AssistantChats {
     private static final Pattern INJECTED =
             Pattern.compile("\\s*+(?:<(?:environment_context|user_instructions)>|# AGENTS\\.md instructions)");
 
+    /** The names under which Claude attaches a long text that was pasted, and so is part of the turn. */
+    private static final Pattern PASTED = Pattern.compile("(?:paste(?:-\\d{1,3})?\\.txt)?");
+
     private static final Pattern QUESTION = Pattern.compile("(?m)(?:^|(?<=[.!?] ))(?:[^.!?\\n]|\\.(?=\\w)){3,160}\\?");
     private static final Pattern CURT = Pattern.compile("\\S+(?: \\S+)?[.!]");
     private static final Pattern REJECTS =
@@ -169,6 +172,9 @@ final class AssistantChats {
                 .filter(words -> !words.isBlank())
                 .findFirst()
                 .orElse("");
+        for (JsonNode attached : message.path("attachments"))
+            if (PASTED.matcher(attached.path("file_name").asText("")).matches())
+                text = (text + "\n\n" + attached.path("extracted_content").asText("")).strip();
         return text.isEmpty() || INJECTED.matcher(text).lookingAt()
                 ? Optional.empty()
                 : Optional.of(new Turn(first(record, "uuid"), USERS.contains(role), text, day(record)));

@@ -100,6 +100,19 @@ class AssistantChatsTest {
     }
 
     @Test
+    void whatWasPastedIsPartOfItsTurnAndAFileIsNot() throws Exception {
+        String export = """
+            {"chat_messages": [{"sender": "human", "text": "", "attachments": [
+              {"file_name": "paste.txt", "extracted_content": "The lease ends in May."},
+              {"file_name": "lathe.c", "extracted_content": "int speed;"}]}]}
+            """;
+
+        assertThat(read(export).getFirst().text())
+                .contains("The lease ends in May.")
+                .doesNotContain("speed");
+    }
+
+    @Test
     void ofASessionOfCodexOnlyWhatWasSaidIsRead() throws Exception {
         String line = """
             {"type": "response_item", "payload": {"role": "user", "content": [{"type": "input_text", "text": "%s"}]}}
