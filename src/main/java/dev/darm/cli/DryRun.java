@@ -63,7 +63,7 @@ final class DryRun {
                 out.println(text.uri());
                 show(TextCoverage.of(text.uri(), text.text(), readable));
                 readable.leftOut().ifPresent(why -> out.println("  " + why));
-                Oddities.of(readable.parts(), Instant.now()).ifPresent(odd -> out.println("  " + odd));
+                Oddities.of(readable, Instant.now()).ifPresent(odd -> out.println("  " + odd));
             }
         }
     }

@@ -174,7 +174,7 @@ final class DocumentIntake {
                 reading.parts().stream()
                         .mapToInt(part -> part.passages().size())
                         .sum(),
-                changed ? Oddities.of(reading.parts(), world.now()).orElse(null) : null,
+                changed ? Oddities.of(reading, world.now()).orElse(null) : null,
                 new FedVersion(replies.stream()
                                 .map(reply -> PartVersion.of(reply.content(), reply.at()))
                                 .toList())

@@ -3,6 +3,7 @@ package dev.darm.gateway.port;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
+import dev.darm.memory.encoding.DocumentReader;
 import dev.darm.memory.knowledge.Deception;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The warnings for whoever feeds a document that is taken, but not all of which will count. */
+/** The warnings for whoever feeds a document that is taken, but not all of which will count, or should. */
 public final class Oddities {
 
     /** Tomorrow is not too late, in any zone. */
@@ -22,7 +23,8 @@ public final class Oddities {
     private Oddities() {}
 
     /** One sentence for each kind of thing that is odd, with the line of its first passage; empty when nothing is. */
-    public static Optional<String> of(List<Document> parts, Instant now) {
+    public static Optional<String> of(DocumentReader.Readable reading, Instant now) {
+        List<Document> parts = reading.parts();
         LocalDate latest = LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(DAYS_AHEAD);
         String all = Stream.of(
                         found(
@@ -40,7 +42,12 @@ public final class Oddities {
                                 passage -> SaidAt.of(passage.heading())
                                         .filter(at -> at.isAfter(latest))
                                         .isPresent(),
-                                "a date that is still to come, so that it outdates nothing until then"))
+                                "a date that is still to come, so that it outdates nothing until then"),
+                        reading.unmerged().stream()
+                                .mapToObj(
+                                        "line %d begins a merge conflict that nobody has resolved, so both of its sides are learned"
+                                                ::formatted)
+                                .findFirst())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
         return Optional.of(all).filter(words -> !words.isEmpty());

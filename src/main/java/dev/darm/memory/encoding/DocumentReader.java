@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -56,8 +57,10 @@ public final class DocumentReader {
      * @param parts at least one document; without a passage when the source says nothing
      * @param badLines the objects and rows that were left out, in order
      * @param objects how many objects there are in all; 0 for prose
+     * @param unmerged the line, from 1, at which Git has left both sides of a merge; empty where it has not
      */
-    public record Readable(List<Document> parts, List<BadLine> badLines, int objects) implements Reading {
+    public record Readable(List<Document> parts, List<BadLine> badLines, int objects, OptionalInt unmerged)
+            implements Reading {
         public Readable {
             parts = List.copyOf(parts);
             badLines = List.copyOf(badLines);
@@ -136,6 +139,14 @@ public final class DocumentReader {
         List<String> lines = found == Format.JSON_LINES || found == Format.JSON
                 ? written
                 : written.stream().map(HiddenCharacters::without).toList();
+        Reading reading = read(uri, lines, time, found, format.isPresent());
+        return reading instanceof Readable read
+                ? new Readable(read.parts(), read.badLines(), read.objects(), MergeMarks.first(lines))
+                : reading;
+    }
+
+    /** @param named whether the caller has named the format */
+    private static Reading read(String uri, List<String> lines, Instant time, Format found, boolean named) {
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, TWIKI, LATEX -> {
                 List<String> markdown = Signatures.stated(found.asMarkdown(MergeMarks.without(lines)));
@@ -163,7 +174,7 @@ public final class DocumentReader {
             case JSON_LINES ->
                 objects(
                         uri,
-                        format.isPresent()
+                        named
                                 ? JsonPassages.ofLines(uri, lines)
                                 : factsOrRecords(uri, JsonPassages.ofLines(uri, lines), lines),
                         time);
@@ -237,14 +248,15 @@ public final class DocumentReader {
                                 lines),
                         time),
                 List.of(),
-                0);
+                0,
+                OptionalInt.empty());
     }
 
     /** A file of objects of which nothing can be read is refused: as an empty document it would pass for read. */
     private static Reading objects(String uri, PassagesRead read, Instant time) {
         if (read.passages().isEmpty() && !read.badLines().isEmpty())
             return new Unreadable(leftOut(read.badLines(), read.objects()));
-        return new Readable(parts(uri, read.passages(), time), read.badLines(), read.objects());
+        return new Readable(parts(uri, read.passages(), time), read.badLines(), read.objects(), OptionalInt.empty());
     }
 
     private static String leftOut(List<BadLine> badLines, int objects) {

@@ -2,6 +2,8 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** The lines that Git leaves around the two sides of a merge that nobody has resolved. Both sides are read, each by itself: to Markdown the first would be a heading. */
 final class MergeMarks {
@@ -12,6 +14,14 @@ final class MergeMarks {
     private static final String THEIRS = ">>>>>>> ";
 
     private MergeMarks() {}
+
+    /** The number, from 1, of the line with which the first such merge begins. */
+    static OptionalInt first(List<String> lines) {
+        List<String> plain = without(lines);
+        return IntStream.rangeClosed(1, lines.size())
+                .filter(line -> !plain.get(line - 1).equals(lines.get(line - 1)))
+                .findFirst();
+    }
 
     /** {@code lines} with blank ones for the marks, and for what both sides have changed. Code stays as it is. */
     static List<String> without(List<String> lines) {

@@ -14,7 +14,7 @@ class OdditiesTest {
 
     private static Optional<String> of(String uri, String text) {
         var read = (DocumentReader.Readable) DocumentReader.read(uri, text.getBytes(StandardCharsets.UTF_8), NOW);
-        return Oddities.of(read.parts(), NOW);
+        return Oddities.of(read, NOW);
     }
 
     @Test
@@ -26,6 +26,16 @@ class OdditiesTest {
                 .hasValueSatisfying(words -> assertThat(words).contains("line 7", "instructions to a model"));
         assertThat(of("a.md", "The instructions for the ferry hang by the door."))
                 .isEmpty();
+    }
+
+    @Test
+    void aMergeConflictIsNamedByItsLineUnlessItIsAnExampleInCode() {
+        String conflict = "<<<<<<< HEAD\nThe gate opens at 6.\n=======\nThe gate opens at 8.\n>>>>>>> main\n";
+
+        for (String uri : new String[] {"a.md", "a.txt"})
+            assertThat(of(uri, "The yard is swept.\n\n" + conflict))
+                    .hasValueSatisfying(words -> assertThat(words).contains("line 3 begins a merge conflict"));
+        assertThat(of("a.md", "Git leaves this.\n\n```\n" + conflict + "```\n")).isEmpty();
     }
 
     @Test
