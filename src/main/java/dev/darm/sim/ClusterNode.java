@@ -1,5 +1,6 @@
 package dev.darm.sim;
 
+import akka.actor.ActorPath;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -55,6 +56,7 @@ public final class ClusterNode {
     private final Start first;
     private final UserNodeSettings settings;
     private @Nullable Consumer<String> lost;
+    private @Nullable ActorFailures failures;
 
     ClusterNode(
             Machine machine,
@@ -114,6 +116,10 @@ public final class ClusterNode {
     /** From its next start {@code found} is told of each message that was lost and must not be. */
     void lost(Consumer<String> found) {
         lost = found;
+    }
+
+    void failures(ActorFailures all) {
+        failures = all;
     }
 
     /** How many members it sees that are up; 0 while it is none itself. */
@@ -187,6 +193,11 @@ public final class ClusterNode {
                 standFor(classic);
             // before anybody hears of its end
             classic.registerOnTermination(() -> ended(classic));
+        }
+
+        @Override
+        public void failed(ActorPath actor, Throwable cause) {
+            if (failures != null) failures.heard(machine.engine().localNow(), name(), actor, cause);
         }
 
         private void standFor(ExtendedActorSystem classic) {

@@ -43,6 +43,7 @@ public final class ClusterPlan {
     final Map<String, Predicate<SimulatedCluster>> checks = new LinkedHashMap<>();
     final List<Consumer<SimulatedCluster>> started = new ArrayList<>();
     boolean noDeadLetters;
+    List<Class<? extends Throwable>> mayBeThrown = List.of(Throwable.class);
     Seeds seeds = new Seeds(1);
     Engine.Order order = Engine.Order.RANDOM;
     Duration longestStep = Engine.Options.LONGEST_STEP;
@@ -248,6 +249,19 @@ public final class ClusterPlan {
      */
     public ClusterPlan noDeadLetters() {
         noDeadLetters = true;
+        return this;
+    }
+
+    /**
+     * No actor of the application, sharded entities included, may throw an exception, as it is made or over a message: a typed actor ends by that,
+     * with nothing but a line in the log. One from which {@code Behaviors.supervise} restarts or resumes does not count; one of a classic actor does, whatever its parent decides. Looked at as a {@link #check}; the first is named.
+     *
+     * @param except classes of exceptions that may, also as the cause of another
+     */
+    @SafeVarargs
+    public final ClusterPlan noActorFailures(Class<? extends Throwable>... except) {
+        mayBeThrown = new ArrayList<>();
+        for (Class<? extends Throwable> type : except) mayBeThrown.add(type);
         return this;
     }
 

@@ -58,6 +58,7 @@ public final class SimulatedCluster implements AutoCloseable {
     private final PriorityQueue<Happening> happenings =
             new PriorityQueue<>(Comparator.comparingLong(Happening::at).thenComparingLong(Happening::number));
     private final List<String> lost = new ArrayList<>();
+    private final ActorFailures failures;
     private long planned;
     private long lookedAt;
     private long stepsLookedAt;
@@ -81,6 +82,7 @@ public final class SimulatedCluster implements AutoCloseable {
         this.plan = plan;
         this.checks = new LinkedHashMap<>(plan.checks);
         Engine.Options options = new Engine.Options(plan.seeds, plan.order, 1, plan.longestStep);
+        this.failures = new ActorFailures(plan.mayBeThrown);
         this.engine = new Engine(options, new ClusterRecording(plan.recorder));
         LinkWire wire = new LinkWire(engine, plan.seeds.of("links"), StreamRules.LINUX);
         this.network = wire.network();
@@ -113,6 +115,7 @@ public final class SimulatedCluster implements AutoCloseable {
                             start,
                             Objects.requireNonNull(settings.get(name))));
         });
+        nodes.values().forEach(node -> node.failures(failures));
         if (plan.noDeadLetters) nodes.values().forEach(node -> node.lost(lost::add));
         for (String name : plan.uplinks.keySet()) node(name);
         for (ClusterPlan.Pair pair : plan.links) network.override(pair.from(), pair.to(), pair.profile());
@@ -217,6 +220,8 @@ public final class SimulatedCluster implements AutoCloseable {
         if (looking) return;
         looking = true;
         try {
+            if (failures.first().isPresent())
+                throw failed("no actor failures", failures.first().get());
             if (!lost.isEmpty()) throw failed("no dead letters", lost.getFirst());
             checks.forEach((check, holds) -> {
                 if (!holds.test(this)) throw failed(check, "");

@@ -191,7 +191,7 @@ public final class Engine implements Surroundings {
         if (failure != null || closed) return;
         failure = cause instanceof SimulationFailed
                 ? cause
-                : failed("a step failed: " + cause).initCause(cause);
+                : failed("a step failed: " + Causes.told(cause)).initCause(cause);
     }
 
     public Options options() {

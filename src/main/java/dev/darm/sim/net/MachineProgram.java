@@ -1,5 +1,6 @@
 package dev.darm.sim.net;
 
+import akka.actor.ActorPath;
 import akka.actor.ExtendedActorSystem;
 import com.typesafe.config.Config;
 
@@ -11,4 +12,7 @@ public interface MachineProgram {
 
     /** Hears of an actor system that has just started; called in the step that started it. */
     void started(ExtendedActorSystem system);
+
+    /** One of its actors has thrown {@code cause}, and is stopped for that or left to its parent. */
+    default void failed(ActorPath actor, Throwable cause) {}
 }

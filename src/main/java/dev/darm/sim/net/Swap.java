@@ -1,6 +1,9 @@
 package dev.darm.sim.net;
 
+import akka.actor.ActorCell;
 import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.TypedActorContext;
+import akka.actor.typed.internal.StopSupervisor;
 import akka.remote.RemoteTransport;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -87,6 +90,19 @@ public final class Swap {
     public static void started(Object system) {
         MachineProgram program = program();
         if (program != null) program.started((ExtendedActorSystem) system);
+    }
+
+    /** At the start of {@code ActorCell.handleInvokeFailure}, which tells the parent. */
+    public static void failing(Object cell, Object children, Throwable cause) {
+        MachineProgram program = program();
+        if (program != null) program.failed(((ActorCell) cell).self().path(), cause);
+    }
+
+    /** Before a typed supervisor logs a failure. One that stops its actor tells no parent where that is a classic actor, as a shard is. */
+    public static void supervising(Object supervisor, Object context, Throwable cause) {
+        MachineProgram program = program();
+        if (program != null && supervisor instanceof StopSupervisor<?, ?>)
+            program.failed(((TypedActorContext<?>) context).asJava().getSelf().path(), cause);
     }
 
     private static @Nullable MachineProgram program() {

@@ -2,6 +2,7 @@ package dev.darm.sim.weave;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_Throwable;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
@@ -29,6 +30,8 @@ final class Hooks {
         DELIVERING,
         SIGNALLING,
         RESTARTING,
+        FAILING,
+        SUPERVISING,
         LOGGING,
         /** Returns the transport between nodes. */
         TRANSPORT,
@@ -53,6 +56,8 @@ final class Hooks {
                 case DELIVERING -> tell(code, "delivering", 0);
                 case SIGNALLING -> tell(code, "signalling", 0);
                 case RESTARTING -> tell(code, "restarting", 0);
+                case FAILING -> thrown(code, "failing");
+                case SUPERVISING -> thrown(code, "supervising");
                 case LOGGING -> tell(code, "logging", 0);
                 case CONSOLE -> code.invokestatic(SEAM, "readsConsole", MTD_void);
                 case SQLITE ->
@@ -88,6 +93,14 @@ final class Hooks {
             }
         }
 
+        /** Hands on the object and its first two arguments, of which the second is an exception. */
+        private static void thrown(CodeBuilder code, String method) {
+            code.aload(0)
+                    .aload(1)
+                    .aload(2)
+                    .invokestatic(SWAP, method, MethodTypeDesc.of(CD_void, CD_Object, CD_Object, CD_Throwable));
+        }
+
         /** Calls {@link Seam} with the slot {@code first} and the next. */
         private static void tell(CodeBuilder code, String method, int first) {
             code.aload(first)
@@ -107,7 +120,10 @@ final class Hooks {
                             "systemInvoke",
                             Hook.SIGNALLING,
                             "faultRecreate",
-                            Hook.RESTARTING)),
+                            Hook.RESTARTING,
+                            "handleInvokeFailure",
+                            Hook.FAILING)),
+            Map.entry("akka/actor/typed/internal/AbstractSupervisor", Map.of("log", Hook.SUPERVISING)),
             Map.entry("akka/actor/typed/internal/ActorMdc$", Map.of("setMdc", Hook.LOGGING)),
             Map.entry(LOGGER, Map.of("callAppenders", Hook.LOGGING)),
             Map.entry("akka/event/slf4j/Slf4jLogger", Map.of("withMdc", Hook.LOGGING)),

@@ -1,0 +1,93 @@
+package dev.darm.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.SupervisorStrategy;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.sharding.typed.javadsl.ClusterSharding;
+import akka.cluster.sharding.typed.javadsl.Entity;
+import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Which failures of actors a check finds, in a cluster of actors that are not DARM's. */
+@Tag("simulated")
+class ActorFailuresTest {
+
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private static Behavior<String> brittle() {
+        return Behaviors.receiveMessage(order -> {
+            throw new IllegalStateException("no " + order);
+        });
+    }
+
+    private static Behavior<String> parentOf(Behavior<String> child) {
+        return Behaviors.setup(context -> {
+            ActorRef<String> worker = context.spawn(child, "worker");
+            context.scheduleOnce(Duration.ofSeconds(20), worker, "nails");
+            return Behaviors.ignore();
+        });
+    }
+
+    private static ClusterPlan oneNodeWith(Behavior<String> child) {
+        return SimulatedCluster.named("work").nodes(1, node -> parentOf(child)).lan();
+    }
+
+    private static long hashAfterAMinute(ClusterPlan plan) {
+        try (SimulatedCluster cluster = plan.start()) {
+            cluster.run(MINUTE);
+            cluster.finish();
+            return cluster.traceHash();
+        }
+    }
+
+    @Test
+    void anActorThatThrowsIsNamedWithItsNodeTimeAndException() {
+        assertThatThrownBy(() -> hashAfterAMinute(oneNodeWith(brittle()).noActorFailures()))
+                .isInstanceOf(CheckFailed.class)
+                .hasMessageContainingAll("on n1 at PT20", "/user/worker failed", "IllegalStateException: no nails");
+    }
+
+    @Test
+    void ofAnActorThatCannotBeMadeTheCauseIsNamed() {
+        Behavior<String> stillborn = Behaviors.setup(context -> {
+            throw new IllegalArgumentException("no hammer");
+        });
+
+        assertThatThrownBy(() -> hashAfterAMinute(oneNodeWith(stillborn).noActorFailures()))
+                .isInstanceOf(CheckFailed.class)
+                .hasMessageContainingAll(
+                        "/user/worker failed", "caused by java.lang.IllegalArgumentException: no hammer");
+    }
+
+    @Test
+    void aShardedEntityCounts() {
+        EntityTypeKey<String> key = EntityTypeKey.create(String.class, "shed");
+        try (SimulatedCluster cluster =
+                oneNodeWith(Behaviors.ignore()).noActorFailures().start()) {
+            cluster.awaitMembers(1, MINUTE).onNode("n1", system -> {
+                ClusterSharding.get(system).init(Entity.of(key, entity -> brittle()));
+                ClusterSharding.get(system).entityRefFor(key, "east").tell("planks");
+                return key;
+            });
+
+            assertThatThrownBy(() -> cluster.run(MINUTE))
+                    .isInstanceOf(CheckFailed.class)
+                    .hasMessageContainingAll("/east failed", "no planks");
+        }
+    }
+
+    @Test
+    void whatIsSupervisedOrAllowedIsNoFailureAndTheCheckChangesNoRun() {
+        hashAfterAMinute(oneNodeWith(Behaviors.supervise(brittle()).onFailure(SupervisorStrategy.restart()))
+                .noActorFailures());
+
+        assertThat(hashAfterAMinute(oneNodeWith(brittle()).noActorFailures(IllegalStateException.class)))
+                .isEqualTo(hashAfterAMinute(oneNodeWith(brittle())));
+    }
+}
