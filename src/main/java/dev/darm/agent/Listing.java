@@ -8,6 +8,7 @@ import dev.darm.memory.recall.Superlative;
 import dev.darm.memory.recall.Survey;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The reply to a {@link Survey}. Its answer is the first item, with the others beside it; no ranker judges these, and no cache learns them.
@@ -31,12 +32,22 @@ record Listing(List<Candidate> items, String remark, String nothing) {
     }
 
     private static Listing of(Superlative asked, Superlative.Winners winners) {
+        if (asked.between().isPresent()) return ofTwo(asked, winners);
         String remark = "of the rows that memory has of its table, %s the %s “%s”"
                 .formatted(
                         winners.rows().size() == 1 ? "this has" : "these have",
                         asked.highest() ? "highest" : "lowest",
                         winners.column());
         return new Listing(winners.rows(), remark + cutShort(winners.rows()), "");
+    }
+
+    private static Listing ofTwo(Superlative asked, Superlative.Winners winners) {
+        String how = asked.highest() ? "this has the higher" : "this has the lower";
+        return new Listing(
+                Stream.concat(winners.rows().stream(), winners.loser().stream()).toList(),
+                "of the two rows, %s “%s”"
+                        .formatted(winners.loser().isPresent() ? how : "both have the same", winners.column()),
+                "");
     }
 
     private static Listing of(LatestRelease.Notes notes) {

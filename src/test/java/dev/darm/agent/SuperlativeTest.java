@@ -98,6 +98,46 @@ class SuperlativeTest {
         assertThat(answer.reason()).startsWith(COMPARED);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Which is heavier, the drill or the hand saw?            | Drill    | Hand saw
+        Which of the two is cheaper, the lathe or the band saw? | Lathe    | Band saw
+        Which tool costs more: the drill or the lathe?          | Lathe    | Drill
+        Which village had fewer floods, Gotha or Lindow?        | Lindow   | Gotha
+        Is the drill heavier than the lathe?                    | Lathe    | Drill
+        Does Lindow have a larger population than Orrby?        | Lindow   | Orrby
+        Does the vice weigh less than the drill?                | Drill    | Vice
+        """)
+    void ofTwoRowsTheWinnerAnswersWithTheOtherBesideIt(String question, String winner, String loser)
+            throws IOException {
+        Answer answer = agent.ask(question);
+
+        assertThat(answer.reason()).startsWith("of the two rows, this has");
+        assertThat(answer.text()).contains(winner);
+        assertThat(answer.nearest()).singleElement().asString().contains(loser);
+    }
+
+    @Test
+    void twoRowsMayHaveTheSame() throws IOException {
+        assertThat(agent.ask("Did Orrby have more floods than Celle?").reason()).contains("both have the same");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Which is heavier, the saw or the drill?",
+                "Which is cheaper, the vice or the drill?",
+                "Which is heavier, the drill or the anvil?",
+                "Is the drill heavier than 2 kg?",
+                "Which is older, the drill or the lathe?",
+                "Which has the higher yield, wind or diesel?",
+                "Which is heavier, the drill or the lathe or the band saw?",
+                "Is the drill not heavier than the lathe?"
+            })
+    void twoThingsThatAreNotOneRowEachWithTheNumberAreNotCompared(String question) throws IOException {
+        assertThat(agent.ask(question).reason()).doesNotContain("of the two rows", COMPARED);
+    }
+
     @Test
     void rowsThatAreEqualAreAllShown() throws IOException {
         Answer answer = agent.ask("Which village had the fewest floods?");

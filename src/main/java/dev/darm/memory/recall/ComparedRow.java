@@ -60,6 +60,7 @@ record ComparedRow(String table, String name, Row.Cell cell, Optional<CellNumber
             return Optional.empty();
         Row.Cell cell = columns.getFirst();
         String name = name(row);
+        if (asked.between().filter(two -> !two.names(name)).isPresent()) return Optional.empty();
         Set<String> whole = named(asked, row, heading, uri);
         boolean meant = whole.containsAll(asked.terms());
         if (!meant) whole.addAll(Terms.english(claim));

@@ -25,8 +25,10 @@ import java.util.regex.Pattern;
  * @param named the words by which the question names the column, in lower case; empty where it leaves that to the superlative
  * @param implied the terms of the columns of which the superlative or its verb speaks by itself
  * @param terms all that a row must have
+ * @param between the two rows among which it is asked; empty where it is among all
  */
-public record Superlative(String text, String word, String named, List<String> implied, List<String> terms)
+public record Superlative(
+        String text, String word, String named, List<String> implied, List<String> terms, Optional<Comparison> between)
         implements Survey {
 
     /** Before the question in a search for its rows. Its words are no terms. */
@@ -73,9 +75,10 @@ public record Superlative(String text, String word, String named, List<String> i
      * The rows that have the highest or the lowest number.
      *
      * @param rows one at least
+     * @param loser the other of two that were asked about, unless both have the same
      * @param column the head of the column that was compared
      */
-    public record Winners(List<Candidate> rows, String column) {}
+    public record Winners(List<Candidate> rows, Optional<Candidate> loser, String column) {}
 
     private static Map<String, Sense> senses(String table) {
         Map<String, Sense> senses = new HashMap<>();
@@ -95,6 +98,11 @@ public record Superlative(String text, String word, String named, List<String> i
 
     /** @param asked the {@linkplain Question#wording wording} of {@code question} */
     static Optional<Superlative> worded(String asked, String question) {
+        Optional<Comparison> between = Comparison.worded(asked);
+        return worded(between.map(Comparison::superlative).orElse(asked), question, between);
+    }
+
+    private static Optional<Superlative> worded(String asked, String question, Optional<Comparison> between) {
         Matcher parts = ASKS.matcher(asked);
         if (!parts.matches() || ANOTHER.matcher(asked).find()) return Optional.empty();
         Sense sense = Objects.requireNonNull(SENSES.get(parts.group("word")));
@@ -115,7 +123,7 @@ public record Superlative(String text, String word, String named, List<String> i
         terms.removeIf(term -> TIES.contains(term) && !ofTheColumn.contains(term));
         return ofTheColumn.isEmpty() && implied.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Superlative(question, parts.group("word"), named, implied, terms));
+                : Optional.of(new Superlative(question, parts.group("word"), named, implied, terms, between));
     }
 
     private static List<String> ofItsVerb(List<String> before) {
@@ -146,7 +154,8 @@ public record Superlative(String text, String word, String named, List<String> i
         Row row = Row.of(claim);
         return !row.cells().isEmpty()
                 && askedBy(question)
-                        .filter(asked -> !claim.toLowerCase(Locale.ROOT).contains(asked.word)
+                        .filter(asked -> asked.between.isEmpty()
+                                && !claim.toLowerCase(Locale.ROOT).contains(asked.word)
                                 && row.cells().stream()
                                         .allMatch(cell -> Collections.disjoint(termsOf(cell.value()), asked.terms))
                                 && !ComparedRow.columns(asked, row).isEmpty())
@@ -161,11 +170,10 @@ public record Superlative(String text, String word, String named, List<String> i
 
     /** The winners among {@code found}. Empty unless two rows at least take part and all can be compared, and where a sentence has the answer in so many words. */
     public Optional<Winners> among(List<Candidate> found) {
-        record Taking(Candidate claim, ComparedRow row) {}
         List<Candidate> believed = found.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();
-        List<Taking> all = believed.stream()
+        List<Taking> taking = believed.stream()
                 .flatMap(one ->
                         ComparedRow.of(
                                         this,
@@ -177,6 +185,7 @@ public record Superlative(String text, String word, String named, List<String> i
                 .sorted(Comparator.comparing(Taking::row, order())
                         .thenComparingInt(one -> one.claim.sources().getFirst().line()))
                 .toList();
+        List<Taking> all = between.map(two -> only(two, taking)).orElse(taking);
         List<ComparedRow> rows = all.stream().map(Taking::row).toList();
         if (rows.size() < 2
                 || !ComparedRow.areComparable(rows)
@@ -187,7 +196,18 @@ public record Superlative(String text, String word, String named, List<String> i
                         .filter(one -> order().compare(one.row, rows.getFirst()) == 0)
                         .map(Taking::claim)
                         .toList(),
+                between.map(_ -> all.getLast())
+                        .filter(last -> order().compare(last.row, rows.getFirst()) != 0)
+                        .map(Taking::claim),
                 rows.getFirst().cell().head()));
+    }
+
+    private record Taking(Candidate claim, ComparedRow row) {}
+
+    private static List<Taking> only(Comparison two, List<Taking> all) {
+        List<String> names =
+                two.pick(all.stream().map(one -> one.row.name()).toList()).orElse(List.of());
+        return all.stream().filter(one -> names.contains(one.row.name())).toList();
     }
 
     /** "The most goals" of players with a row for each game is a sum, and "the largest" of amounts below zero may be the lowest. */
@@ -204,7 +224,9 @@ public record Superlative(String text, String word, String named, List<String> i
     private boolean saysIt(Candidate one) {
         String claim = one.claim().text();
         return Row.of(claim).cells().isEmpty()
-                && claim.toLowerCase(Locale.ROOT).contains("the " + word)
-                && one.terms().containsAll(terms);
+                && claim.toLowerCase(Locale.ROOT)
+                        .contains(between.map(Comparison::word).orElse("the " + word))
+                && one.terms().containsAll(terms)
+                && between.stream().flatMap(two -> two.rivals().stream()).allMatch(one.terms()::containsAll);
     }
 }

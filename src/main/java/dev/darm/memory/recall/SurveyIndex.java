@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
@@ -74,7 +75,7 @@ final class SurveyIndex {
             return best(
                     read(
                             searcher,
-                            within.apply(having(ROW, asked.terms())),
+                            within.apply(rows(asked)),
                             one -> ComparedRow.of(asked, one.claim, one.heading, one.uri)),
                     ComparedRow::group,
                     asked.order());
@@ -87,6 +88,18 @@ final class SurveyIndex {
                     Release::document,
                     Comparator.comparing(Release::order).reversed());
         return List.of();
+    }
+
+    private static Query rows(Superlative asked) {
+        BooleanQuery.Builder any = new BooleanQuery.Builder();
+        for (List<String> rival : asked.between().map(Comparison::rivals).orElse(List.of(List.of())))
+            any.add(
+                    having(
+                            ROW,
+                            Stream.concat(asked.terms().stream(), rival.stream())
+                                    .toList()),
+                    Occur.SHOULD);
+        return any.build();
     }
 
     private static Query having(String kind, List<String> terms) {

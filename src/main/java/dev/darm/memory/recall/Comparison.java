@@ -1,0 +1,97 @@
+package dev.darm.memory.recall;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A question that sets two things against each other: "Which is heavier, the lathe or the saw?", "Has Gotha more floods than Celle?". It is a {@link Superlative} among two rows. In English.
+ *
+ * @param superlative the wording of the same question on all rows
+ * @param word the comparative, in lower case
+ * @param rivals the terms of each of the two
+ */
+public record Comparison(String superlative, String word, List<List<String>> rivals) {
+
+    private static final Map<String, String> SUPERLATIVES = superlatives();
+    private static final String WORD =
+            "(?<word>" + String.join("|", new TreeSet<>(SUPERLATIVES.keySet()).reversed()) + ")";
+
+    private static final Pattern WHICH = Pattern.compile(
+            "wh(?:ich|at|o)(?: of the two| of them| of these| one)?(?<kind>(?: \\S++){0,2}?) "
+                    + "(?<verb>is|are|was|were|has|have|had|costs?|weighs?) (?:the |an? )?" + WORD
+                    + "(?<named>(?: [^\\s,:]++){0,3}?)(?:[,:] | [-\u2013\u2014] )(?<one>.{1,60}?) or (?<other>.{1,60})");
+
+    private static final Pattern WHETHER =
+            Pattern.compile("(?:is|are|was|were|has|had|do|does|did) (?<one>.{1,60}?)(?<kind>)"
+                    + "(?: (?<verb>have|cost|weigh))? (?:an? )?" + WORD
+                    + "(?<named>(?: \\S++){0,3}?) than (?<other>.{1,60})");
+
+    private static Map<String, String> superlatives() {
+        Map<String, String> all = new HashMap<>(Map.of(
+                "more", "most",
+                "less", "least",
+                "more expensive", "most expensive",
+                "less expensive", "least expensive"));
+        Stream.of(
+                        "fewer greater higher lower larger bigger smaller longer shorter taller heavier lighter deeper shallower wider narrower faster slower older younger cheaper"
+                                .split(" "))
+                .forEach(word -> all.put(word, word.substring(0, word.length() - 1) + "st"));
+        return Map.copyOf(all);
+    }
+
+    /** The one that has the {@linkplain Question#wording wording} {@code asked}. */
+    static Optional<Comparison> worded(String asked) {
+        if (!asked.contains(" or ") && !asked.contains(" than ") || asked.contains(" not ")) return Optional.empty();
+        return Stream.of(WHICH, WHETHER)
+                .map(form -> form.matcher(asked))
+                .filter(Matcher::matches)
+                .findFirst()
+                .map(Comparison::of)
+                .filter(both -> both.rivals.stream().noneMatch(List::isEmpty));
+    }
+
+    private static Comparison of(Matcher parts) {
+        String word = parts.group("word");
+        return new Comparison(
+                "which%s %s the %s%s"
+                        .formatted(
+                                parts.group("kind"),
+                                Objects.requireNonNullElse(parts.group("verb"), "is"),
+                                SUPERLATIVES.get(word),
+                                parts.group("named")),
+                word,
+                List.of(Superlative.termsOf(parts.group("one")), Superlative.termsOf(parts.group("other"))));
+    }
+
+    /** Whether the row with that {@code name} may be one of the two. */
+    boolean names(String name) {
+        return rivals.stream().anyMatch(Superlative.termsOf(name)::containsAll);
+    }
+
+    /** Of the {@code names} of rows, that of each of the two; empty unless each is one row, and another. "The saw" is none of two saws, but the row that is called just so. */
+    Optional<List<String>> pick(List<String> names) {
+        List<String> picked = rivals.stream()
+                .flatMap(rival -> theOne(rival, names).stream())
+                .distinct()
+                .toList();
+        return Optional.of(picked).filter(both -> both.size() == rivals.size());
+    }
+
+    private static Optional<String> theOne(List<String> rival, List<String> names) {
+        List<String> having = names.stream()
+                .filter(name -> Superlative.termsOf(name).containsAll(rival))
+                .toList();
+        List<String> just = having.stream()
+                .filter(name -> rival.containsAll(Superlative.termsOf(name)))
+                .toList();
+        List<String> meant = just.isEmpty() ? having : just;
+        return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
+    }
+}
