@@ -433,16 +433,11 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         // a guess is no match for what plain claims say, be it that two are meant, or the other way round
         boolean open = bridges.isEmpty() && reached.steps().isEmpty();
         Optional<Bridge> step = open ? Circumlocution.step(inquiry.question(), timely.found(), newest) : bridge;
-        if (step.isPresent()) {
-            follow(inquiry, List.of(step.get()), new Extracted(newest, remark));
-            return;
-        }
         boolean unread =
                 newest instanceof Extraction.Supported && choice.newerToRead().isPresent();
-        conclude(
-                inquiry.after(course -> course.replaced(reached.outcome(), newest)),
-                new Extracted(newest, both(remark, unread ? NewerAnswers.UNREAD : "")),
-                reached.steps());
+        Extracted extracted = new Extracted(newest, both(remark, unread ? NewerAnswers.UNREAD : ""));
+        if (step.isPresent()) follow(inquiry, List.of(step.get()), extracted);
+        else conclude(inquiry.after(course -> course.replaced(reached.outcome(), newest)), extracted, reached.steps());
     }
 
     private static String both(String one, String other) {

@@ -1,5 +1,6 @@
 package dev.darm.agent;
 
+import dev.darm.memory.encoding.Subject;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Question;
@@ -21,7 +22,7 @@ final class EmptyCell {
             Pattern.compile("(?i)^how much\\b.{1,120}\\bcost\\b|^what is the (?:price|cost) of\\b");
 
     private static final Pattern OF_MONEY = Pattern.compile(
-            "(?i)\\p{Sc}|pri[cxs]|prei[sz]|preci|co[sû]t|kost|fee|fare|charge|rate|rent|amount|total|value|sum|pa(?:y|id)|tarif|budget|each|month|year|eur|usd|gbp|chf|dollar|msrp");
+            "(?i)\\p{Sc}|(?<!\\p{L})(?:fee|fare|rate|rent|sum|pa(?:y|id)|each|eur)|pri[cxs]|prei[sz]|preci|co[sû]t|kost|charge|amount|total|value|tarif|budget|month|year|usd|gbp|chf|dollar|msrp");
 
     private EmptyCell() {}
 
@@ -45,7 +46,9 @@ final class EmptyCell {
     private static boolean lacksThePrice(Question question, Candidate row) {
         return ASKS_FOR_A_PRICE.matcher(question.text()).find()
                 && Row.of(row.claim().text()).cells().size() > 2
-                && !OF_MONEY.matcher(row.sources().getFirst().uri() + " " + row.heading() + " "
+                && !OF_MONEY.matcher(String.join(
+                                        " ",
+                                        Subject.place(row.sources().getFirst().uri(), row.heading())) + " "
                                 + row.claim().text())
                         .find();
     }

@@ -9,6 +9,7 @@ import dev.darm.memory.encoding.LatestReadings;
 import dev.darm.memory.encoding.ReleaseNotes;
 import dev.darm.memory.encoding.Terms;
 import dev.darm.memory.recall.Candidate;
+import dev.darm.memory.recall.NoteTemplates;
 import dev.darm.memory.recall.Question;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,6 +85,12 @@ final class Fit {
     private static final Pattern WHO_HAS_THE_ROLE = Pattern.compile(
             "\\s*[Ww]ho(?: is|['\u2019]?s) (?:the|our|my) (?:current )?([\\p{Ll} -]{3,40}?)(?: now)?\\W*");
 
+    private static final Pattern LIST_OF_ROLES =
+            Pattern.compile("[^:]{0,200}\\b(?:roles|positions|offices|officers|posts)\\b[^:]{0,80}: (.{1,2000}?)\\.?");
+
+    /** So many words of its own a question behind a statement must have: "What should I look at first?" leans on what was told. */
+    private static final int STANDS_ALONE = 4;
+
     /** Behind a role: what its holder does, or how one becomes it. */
     private static final Pattern DUTY = Pattern.compile(
             " (?:must|shall|should|(?:may|can|will)(?! be )|is (?:responsible|in charge|elected|appointed|chosen|expected|required)"
@@ -143,6 +150,9 @@ final class Fit {
     /** The role of which the question asks who has it; else empty. */
     private final String role;
 
+    /** Where a statement stands before the question, the terms that only the question has; else none. */
+    private final Set<String> beyondThePremise = new HashSet<>();
+
     /** That of the latest questions: the ranker, the revision of its best claim and the steps beyond it all want the same. */
     static Fit of(Question question) {
         return LATEST.of(question);
@@ -163,6 +173,11 @@ final class Fit {
         this.doer = does.matches() ? does.group(1) : "";
         Matcher who = WHO_HAS_THE_ROLE.matcher(question.text());
         this.role = who.matches() ? who.group(1) : "";
+        Asking parts = Asking.of(question.text());
+        if (!parts.told().isEmpty()) {
+            beyondThePremise.addAll(informative(parts.asked()));
+            informative(parts.told()).forEach(beyondThePremise::remove);
+        }
     }
 
     /** Whether {@code claim} has a thing of the kind that the question asks for. */
@@ -189,13 +204,14 @@ final class Fit {
      */
     boolean mayAnswer(Candidate candidate) {
         String text = candidate.claim().text();
-        if (!states(text)) return false;
+        if (!states(text) || NoteTemplates.leaveOpen(candidate, question)) return false;
         if (negated
                 && !negated(Question.turning(text))
                 && !DENYING.matcher(text).find()
                 && !asksForACauseOrACure()
                 && !(negatesInPassing() && candidate.likely().orElse(0) >= LIKELY)) return false;
         if (yesOrNo) return true;
+        if (onlyRepeatsThePremise(text)) return false;
         if (tellsOnlyOfTheRole(text) || details.areLackingIn(text)) return false;
         // "old" is no term, so all on that name would answer
         if (kinds.asksHowOld() && kind(text) == Kinds.Finding.MISSING && !isVouchedFor(candidate)) return false;
@@ -253,7 +269,24 @@ final class Fit {
 
     /** "The treasurer keeps the books" does not tell who the treasurer is. */
     private boolean tellsOnlyOfTheRole(String text) {
-        return opensWith(text, role, DUTY) && kind(text) == Kinds.Finding.MISSING;
+        return opensWith(text, role, DUTY) && kind(text) == Kinds.Finding.MISSING || onlyListsTheRole(text);
+    }
+
+    /** "The offices are: President; Treasurer; Secretary" names nobody. */
+    private boolean onlyListsTheRole(String text) {
+        if (role.isEmpty()) return false;
+        Matcher list = LIST_OF_ROLES.matcher(lower(text));
+        if (!list.matches()) return false;
+        // "Chair, Ivo; Treasurer, Ines" is parted by its semicolons
+        String items = list.group(1);
+        return List.of(items.split(items.contains(";") ? "; (?:and )?" : ", (?:and )?| and "))
+                .contains(role);
+    }
+
+    /** Whether it has words of what is told before the question, and none of a question that could stand alone: "I see a logo. Which command updates the boot loader?" */
+    private boolean onlyRepeatsThePremise(String text) {
+        if (beyondThePremise.size() < STANDS_ALONE) return false;
+        return shared(text) > 1 && informative(text).stream().noneMatch(beyondThePremise::contains);
     }
 
     /** "Added themes" tells by its heading which version did. */

@@ -48,6 +48,7 @@ class AgendaTest {
                 """);
         agent.learn("2025-12-30.md", "The sweep comes on Tuesday. The fair opens on 5 January.\n");
         agent.learn("templates/day.md", "# {{date}}\n\n- [ ] Drink two litres of water\n");
+        agent.learn("pages/journey.md", "- Journey\n  template:: journey\n  - TODO Cancel the newspaper\n");
         agent.learn("calendar.md", """
                 | Event | Date | Time | Repeats |
                 |---|---|---|---|

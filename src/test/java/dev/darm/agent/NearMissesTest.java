@@ -24,13 +24,29 @@ class NearMissesTest {
     @Test
     void aRowWithoutAPriceDoesNotTellWhatAThingCosts() throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
-            agent.learn("parts.csv", "Quantity,Part,Shop\n1,Kestrel control board,Voltia\n4,Rubber foot,Gummix\n");
+            agent.learn(
+                    "/prices/current/parts.csv",
+                    "Quantity,Part,Shop\n1,Kestrel control board,Voltia\n4,Rubber foot,Gummix\n");
             agent.learn("bought.csv", "Quantity,Part,Price\n1,Heron fan,14\n2,Steel rod,3\n");
 
             assertThat(agent.ask("How much does the Kestrel control board cost?")
                             .text())
                     .isEmpty();
             assertThat(agent.ask("What is the price of the Heron fan?").text()).contains("Price: 14");
+        }
+    }
+
+    @Test
+    void aPlaceThatIsStillToBeFilledInIsNoAnswerButToAQuestionOnTemplates() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("Templates/Rehearsal.md", "The choir is conducted by {{name}}.\n");
+            agent.learn("pages/trip.md", "- template:: trip\n\t- The hotel is in <% current page %>.\n");
+            agent.learn("docs/templates/help.md", "The placeholder for the sender is {{author}}.\n");
+
+            assertThat(agent.ask("Who conducts the choir?").text()).isEmpty();
+            assertThat(agent.ask("Where is the hotel?").text()).isEmpty();
+            assertThat(agent.ask("What is the placeholder for the sender?").text())
+                    .contains("{{author}}");
         }
     }
 

@@ -149,10 +149,25 @@ class RulesOfWordsTest {
             Who is the treasurer?         | The treasurer signs as Ines Falk.              | true
             Who is the treasurer?         | The treasurer will be maria from accounts.     | true
             Who is the owner?             | The owner is whoever made the folder.          | true
+            Who is the treasurer?         | The posts are: Chair; Treasurer; Warden.       | false
+            Who is the treasurer?         | The posts are: Chair Ivo; Treasurer Ines.      | true
+            Who is the treasurer?         | The offices are: Chair, Ivo; Treasurer, Ines.  | true
             What does the treasurer do?   | The treasurer keeps the books of the club.     | true
             """)
     void theDutiesOfARoleDoNotTellWhoHasIt(String question, String claim, boolean mayAnswer) {
         Candidate said = Corpus.candidate(Tier.LTM, "Board", claim, new SourceRef("a.md", 1, Hash.ZERO));
+
+        assertThat(Fit.of(Question.of(question)).mayAnswer(said)).isEqualTo(mayAnswer);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            The lamp blinks green. Which command resets the boiler timer? | If the lamp blinks green, it is a newer model. | false
+            The lamp blinks green. Which command resets the boiler timer? | Type zap to reset it.                          | true
+            The lamp blinks green. What should I do?                      | If the lamp blinks green, open the valve.      | true
+            """)
+    void whatIsOnlyOnThePremiseDoesNotAnswerTheQuestionBehindIt(String question, String claim, boolean mayAnswer) {
+        Candidate said = Corpus.candidate(Tier.LTM, "Boiler", claim, new SourceRef("a.md", 1, Hash.ZERO));
 
         assertThat(Fit.of(Question.of(question)).mayAnswer(said)).isEqualTo(mayAnswer);
     }

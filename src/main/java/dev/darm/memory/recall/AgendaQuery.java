@@ -74,12 +74,9 @@ public record AgendaQuery(List<LocalDate> days, boolean past) implements Survey 
     private static final Pattern CLOCK =
             Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d)(?!\\d)(?: ?([ap])m\\b)?");
 
-    /** A folder of patterns for notes, and a heading for what is put away. */
+    /** A heading for what is put away. */
     private static final Pattern NOT_MEANT =
-            Pattern.compile("(?im)(?:^|/)_?templates/|(?:^|\u203A )(?:archived?|done|completed?)(?:$| \u203A)");
-
-    /** A place in a pattern for notes that their program fills in. */
-    private static final Pattern TO_BE_FILLED = Pattern.compile("\\{\\{(?:date|title|time)\\b|<% ?tp\\.");
+            Pattern.compile("(?im)(?:^|\u203A )(?:archived?|done|completed?)(?:$| \u203A)");
 
     private static final DateTimeFormatter IN_WORDS = DateTimeFormatter.ofPattern("EEEE, d MMMM uuuu", Locale.ENGLISH);
 
@@ -235,7 +232,7 @@ public record AgendaQuery(List<LocalDate> days, boolean past) implements Survey 
                     || NOT_MEANT
                             .matcher(one.sources().getFirst().uri() + "\n" + one.heading())
                             .find()
-                    || TO_BE_FILLED.matcher(one.heading() + text).find()) continue;
+                    || NoteTemplates.have(one)) continue;
             Occasion occasion = Occasion.of(text, one.heading());
             Optional<LocalDate> day = dayOf(one, occasion);
             boolean planned = !days.isEmpty() && !past;
