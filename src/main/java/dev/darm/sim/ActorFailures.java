@@ -5,10 +5,15 @@ import dev.darm.sim.engine.Causes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the first failure of an application's actor that {@link ClusterPlan#noActorFailures} does not allow. */
 final class ActorFailures {
+
+    /** Below the guardian, a typed singleton, or a sharded entity; not the actors by which Akka keeps these, which fail by design where a node is cut off. */
+    private static final Pattern OF_THE_APPLICATION = Pattern.compile("/user(?:/.*)?|/system/singletonManager[^/]*/.+"
+            + "|/system/sharding/[^/]+(?<!Coordinator)/[^/]+/(?!RememberEntitiesStore$).+");
 
     private final List<Class<? extends Throwable>> allowed;
     private @Nullable String first;
@@ -21,7 +26,7 @@ final class ActorFailures {
     void heard(long now, String node, ActorPath actor, Throwable thrown) {
         if (first != null) return;
         String path = actor.toStringWithoutAddress();
-        if (!(path + "/").startsWith("/user/") && !path.startsWith("/system/sharding/")) return;
+        if (!OF_THE_APPLICATION.matcher(path).matches()) return;
         if (Causes.of(thrown).stream().anyMatch(cause -> allowed.stream().anyMatch(type -> type.isInstance(cause))))
             return;
         first = "on %s at %s %s failed with %s".formatted(node, Duration.ofNanos(now), path, Causes.told(thrown));

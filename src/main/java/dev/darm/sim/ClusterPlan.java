@@ -253,7 +253,7 @@ public final class ClusterPlan {
     }
 
     /**
-     * No actor of the application, sharded entities included, may throw an exception, as it is made or over a message: a typed actor ends by that,
+     * No actor of the application, singletons and sharded entities included, may throw an exception, as it is made or over a message: a typed actor ends by that,
      * with nothing but a line in the log. One from which {@code Behaviors.supervise} restarts or resumes does not count; one of a classic actor does, whatever its parent decides. Looked at as a {@link #check}; the first is named.
      *
      * @param except classes of exceptions that may, also as the cause of another

@@ -3,6 +3,7 @@ package dev.darm.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.ActorPaths;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.SupervisorStrategy;
@@ -10,9 +11,14 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.sharding.typed.javadsl.ClusterSharding;
 import akka.cluster.sharding.typed.javadsl.Entity;
 import akka.cluster.sharding.typed.javadsl.EntityTypeKey;
+import akka.cluster.typed.ClusterSingleton;
+import akka.cluster.typed.SingletonActor;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which failures of actors a check finds, in a cluster of actors that are not DARM's. */
 @Tag("simulated")
@@ -80,6 +86,34 @@ class ActorFailuresTest {
                     .isInstanceOf(CheckFailed.class)
                     .hasMessageContainingAll("/east failed", "no planks");
         }
+    }
+
+    @Test
+    void aSingletonCounts() {
+        try (SimulatedCluster cluster =
+                oneNodeWith(Behaviors.ignore()).noActorFailures().start()) {
+            cluster.awaitMembers(1, MINUTE).onNode("n1", system -> {
+                ClusterSingleton.get(system)
+                        .init(SingletonActor.of(brittle(), "boss"))
+                        .tell("plans");
+                return system;
+            });
+
+            assertThatThrownBy(() -> cluster.run(MINUTE))
+                    .isInstanceOf(CheckFailed.class)
+                    .hasMessageContainingAll("/boss failed", "no plans");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shed/3", "shed/3/RememberEntitiesStore", "shedCoordinator/singleton/coordinator"})
+    void theActorsThatKeepEntitiesDoNotCount(String path) {
+        ActorFailures failures = new ActorFailures(List.of());
+
+        failures.heard(
+                0, "n1", ActorPaths.fromString("akka://work/system/sharding/" + path), new IllegalStateException());
+
+        assertThat(failures.first()).isEmpty();
     }
 
     @Test
