@@ -53,6 +53,8 @@ final class KeptWords {
                     .setOpenMode(IndexWriterConfig.OpenMode.APPEND)
                     .setMergeScheduler(new SerialMergeScheduler());
             try (IndexWriter writer = new IndexWriter(directory, config)) {
+                // so that something is written also where nothing is to be merged
+                sign(writer, build);
                 writer.forceMerge(1);
             }
             return true;
@@ -102,6 +104,14 @@ final class KeptWords {
     /** The index no longer has {@code key}. */
     void drop(MemoryKey key) {
         unconfirmed.remove(key);
+    }
+
+    /** Those of short-term memory that this run has not heard of. */
+    List<MemoryKey> ofShortTerm() {
+        return unconfirmed.keySet().stream()
+                .filter(key -> key.tier() == Tier.STM)
+                .sorted()
+                .toList();
     }
 
     /** Those that this run has not heard of; after that there are none. */

@@ -257,6 +257,8 @@ public final class LexicalIndex implements AutoCloseable {
 
     /** Writes segments anew that hold words of what was removed, and deletes the old ones. */
     void purge() throws IOException {
+        // the last run may have left a copy there, which nobody removes by its key
+        for (MemoryKey key : kept.ofShortTerm()) remove(key);
         writer.forceMergeDeletes(true);
         writer.commit();
         refresh();

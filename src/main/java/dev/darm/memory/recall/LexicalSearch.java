@@ -103,7 +103,7 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
                 .onMessage(Command.class, this::onCommand)
                 .onSignal(PostStop.class, signal -> {
                     try (index) {
-                        if (purgeDue) index.purge();
+                        if (!failed && index.sweep() || purgeDue) index.purge();
                         if (keepDue && !failed) keepAtTheEnd();
                     }
                     return this;

@@ -204,6 +204,22 @@ class LexicalIndexTest {
     }
 
     @Test
+    void aPurgeAlsoTakesTheCopyThatACrashLeftInShortTermMemory() throws IOException {
+        reopen("a");
+        index.put(key(Tier.STM, 1), "The walrus is asleep.", "Harbour", "a.md", 1);
+        index.keep();
+        reopen("a");
+        index.put(key(Tier.LTM, 1), "The walrus is asleep.", "Harbour", "a.md", 1);
+
+        index.remove(key(Tier.LTM, 1));
+        index.purge();
+
+        try (DirectoryReader files = DirectoryReader.open(directory)) {
+            assertThat(files.docFreq(new Term(LexicalIndex.TEXT, "walrus"))).isZero();
+        }
+    }
+
+    @Test
     void whatWasRemovedIsIndexedWhenItComesBack() throws IOException {
         keepThreeClaims();
         reopen("a");
@@ -233,8 +249,6 @@ class LexicalIndexTest {
     @Test
     void whereTheDiskHasNoRoomBesideAKeptIndexItBeginsEmpty() throws IOException {
         keepThreeClaims();
-        index.put(key(Tier.LTM, 4), "The tide is out.", "Harbour", "a.md", 4);
-        index.keep();
         index.close();
         Directory full = new FilterDirectory(directory) {
             @Override
