@@ -85,8 +85,13 @@ final class Fit {
     private static final Pattern WHO_HAS_THE_ROLE = Pattern.compile(
             "\\s*[Ww]ho(?: is|['\u2019]?s) (?:the|our|my) (?:current )?([\\p{Ll} -]{3,40}?)(?: now)?\\W*");
 
-    private static final Pattern LIST_OF_ROLES =
-            Pattern.compile("[^:]{0,200}\\b(?:roles|positions|offices|officers|posts)\\b[^:]{0,80}: (.{1,2000}?)\\.?");
+    private static final Pattern LIST_OF_ROLES = Pattern.compile(
+            "(?:there (?:are|will be) \\S++ |the |these |our )?(?:\\S++ )?(?:roles|positions|offices|officers|posts)\\b(?! of)"
+                    + "(?: (?:are|that|which)\\b[^:]{0,80})?: (.{1,2000}?)\\.?");
+
+    /** A question that picks among things of its own, and does not point back at what was told. */
+    private static final Pattern OF_ITS_OWN =
+            Pattern.compile("(?i)which (?!.*\\b(?:this|that|it|its|these|those|them|they)\\b).*");
 
     /** So many words of its own a question behind a statement must have: "What should I look at first?" leans on what was told. */
     private static final int STANDS_ALONE = 4;
@@ -174,7 +179,7 @@ final class Fit {
         Matcher who = WHO_HAS_THE_ROLE.matcher(question.text());
         this.role = who.matches() ? who.group(1) : "";
         Asking parts = Asking.of(question.text());
-        if (!parts.told().isEmpty()) {
+        if (!parts.told().isEmpty() && OF_ITS_OWN.matcher(parts.asked()).matches()) {
             beyondThePremise.addAll(informative(parts.asked()));
             informative(parts.told()).forEach(beyondThePremise::remove);
         }
@@ -268,7 +273,7 @@ final class Fit {
     }
 
     /** "The treasurer keeps the books" does not tell who the treasurer is. */
-    private boolean tellsOnlyOfTheRole(String text) {
+    boolean tellsOnlyOfTheRole(String text) {
         return opensWith(text, role, DUTY) && kind(text) == Kinds.Finding.MISSING || onlyListsTheRole(text);
     }
 

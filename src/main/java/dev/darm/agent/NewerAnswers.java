@@ -153,6 +153,7 @@ final class NewerAnswers {
         return !later.told()
                 && !Ranker.rejected(later)
                 && !Revision.isOnAnotherThing(question, old, later)
+                && !Fit.of(question).tellsOnlyOfTheRole(text)
                 && !SignedNames.differ(text, old.claim().text())
                 && !OpenTasks.passesForDone(question, text, later.heading());
     }

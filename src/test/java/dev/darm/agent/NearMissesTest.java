@@ -43,6 +43,12 @@ class NearMissesTest {
             agent.learn("pages/trip.md", "- template:: trip\n\t- The hotel is in <% current page %>.\n");
             agent.learn("docs/templates/help.md", "The placeholder for the sender is {{author}}.\n");
 
+            agent.learn(
+                    "docs/templates/mail.md", "The welcome mail says \"Hello {{name}}\" and is sent every Monday.\n");
+            agent.learn("pages/work.md", "- Redesign the mail template: header\n  - TODO Ask Ines for the logo\n");
+
+            assertThat(agent.ask("When is the welcome mail sent?").text()).contains("Monday");
+            assertThat(agent.ask("What are my open tasks?").text()).contains("Ask Ines");
             assertThat(agent.ask("Who conducts the choir?").text()).isEmpty();
             assertThat(agent.ask("Where is the hotel?").text()).isEmpty();
             assertThat(agent.ask("What is the placeholder for the sender?").text())

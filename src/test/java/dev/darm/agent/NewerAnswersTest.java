@@ -126,6 +126,18 @@ class NewerAnswersTest {
 
     /** The question has the form of one for a definition. */
     @Test
+    void aLaterListOfTheRolesDoesNotOutdateWhoHasOne() throws IOException {
+        try (AgentWithNotes club = new AgentWithNotes(Optional.of(sentences))) {
+            club.learn("2025-03-06.md", "Present: Ottilie (President), Bram (Treasurer), Fenwick (Secretary)\n");
+            club.learn(
+                    "2025-03-13.md",
+                    "There are 4 core roles that will be kept going forward: President; Vice President; Secretary; Treasurer.\n");
+
+            assertThat(club.ask("Who is the president?").text()).doesNotContain("core roles");
+        }
+    }
+
+    @Test
     void aLaterSentenceThatMayBeTheAnswerLeavesNoSureOne() throws IOException {
         Answer answer = agent.ask("What is the yearly membership fee?");
 

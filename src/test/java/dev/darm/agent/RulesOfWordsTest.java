@@ -152,6 +152,7 @@ class RulesOfWordsTest {
             Who is the treasurer?         | The posts are: Chair; Treasurer; Warden.       | false
             Who is the treasurer?         | The posts are: Chair Ivo; Treasurer Ines.      | true
             Who is the treasurer?         | The offices are: Chair, Ivo; Treasurer, Ines.  | true
+            Who is the treasurer?         | Ivo holds two offices: treasurer and warden.   | true
             What does the treasurer do?   | The treasurer keeps the books of the club.     | true
             """)
     void theDutiesOfARoleDoNotTellWhoHasIt(String question, String claim, boolean mayAnswer) {
@@ -164,6 +165,7 @@ class RulesOfWordsTest {
     @CsvSource(delimiter = '|', textBlock = """
             The lamp blinks green. Which command resets the boiler timer? | If the lamp blinks green, it is a newer model. | false
             The lamp blinks green. Which command resets the boiler timer? | Type zap to reset it.                          | true
+            The lamp blinks green. Can somebody explain the reason for such strange behaviour? | If the lamp blinks green, the tank is dry. | true
             The lamp blinks green. What should I do?                      | If the lamp blinks green, open the valve.      | true
             """)
     void whatIsOnlyOnThePremiseDoesNotAnswerTheQuestionBehindIt(String question, String claim, boolean mayAnswer) {

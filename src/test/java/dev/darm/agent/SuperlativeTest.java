@@ -117,6 +117,20 @@ class SuperlativeTest {
         assertThat(answer.nearest()).singleElement().asString().contains(loser);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Item,Price/Laptop sleeve,20/Monitor,200       | Is the laptop cheaper than the monitor?
+        Item,Price/Vitamin D,9/Zinc,7                 | Which is cheaper, vitamin A or zinc?
+        Item,Price/Kite 8,-/Kite 8 Pro,999/Gull,799   | Which is cheaper, the Kite 8 or the Gull?
+        """)
+    void noRowStandsInForOneWithAShorterName(String rows, String question) throws IOException {
+        try (AgentWithNotes shop = new AgentWithNotes(Optional.empty())) {
+            shop.learn("items.csv", rows.replace('/', '\n'));
+
+            assertThat(shop.ask(question).reason()).doesNotContain("of the two rows");
+        }
+    }
+
     @Test
     void twoRowsMayHaveTheSame() throws IOException {
         assertThat(agent.ask("Did Orrby have more floods than Celle?").reason()).contains("both have the same");

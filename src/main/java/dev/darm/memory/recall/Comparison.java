@@ -1,5 +1,6 @@
 package dev.darm.memory.recall;
 
+import dev.darm.memory.encoding.Texts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,9 @@ import java.util.stream.Stream;
  *
  * @param superlative the wording of the same question on all rows
  * @param word the comparative, in lower case
- * @param rivals the terms of each of the two
+ * @param rivals the names of the two, in lower case and without an article
  */
-public record Comparison(String superlative, String word, List<List<String>> rivals) {
+public record Comparison(String superlative, String word, List<String> rivals) {
 
     private static final Map<String, String> SUPERLATIVES = superlatives();
     private static final String WORD =
@@ -32,6 +33,8 @@ public record Comparison(String superlative, String word, List<List<String>> riv
             Pattern.compile("(?:is|are|was|were|has|had|do|does|did) (?<one>.{1,60}?)(?<kind>)"
                     + "(?: (?<verb>have|cost|weigh))? (?:an? )?" + WORD
                     + "(?<named>(?: \\S++){0,3}?) than (?<other>.{1,60})");
+
+    private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?|my|our) ");
 
     private static Map<String, String> superlatives() {
         Map<String, String> all = new HashMap<>(Map.of(
@@ -54,7 +57,7 @@ public record Comparison(String superlative, String word, List<List<String>> riv
                 .filter(Matcher::matches)
                 .findFirst()
                 .map(Comparison::of)
-                .filter(both -> both.rivals.stream().noneMatch(List::isEmpty));
+                .filter(both -> both.terms().stream().noneMatch(List::isEmpty));
     }
 
     private static Comparison of(Matcher parts) {
@@ -67,31 +70,25 @@ public record Comparison(String superlative, String word, List<List<String>> riv
                                 SUPERLATIVES.get(word),
                                 parts.group("named")),
                 word,
-                List.of(Superlative.termsOf(parts.group("one")), Superlative.termsOf(parts.group("other"))));
+                List.of(plain(parts.group("one")), plain(parts.group("other"))));
     }
 
-    /** Whether the row with that {@code name} may be one of the two. */
+    /** Whether {@code name} is all that one of the two is called: a laptop sleeve is no laptop, and West Virginia is not Virginia. */
     boolean names(String name) {
-        return rivals.stream().anyMatch(Superlative.termsOf(name)::containsAll);
+        return rivals.contains(plain(name));
     }
 
-    /** Of the {@code names} of rows, that of each of the two; empty unless each is one row, and another. "The saw" is none of two saws, but the row that is called just so. */
-    Optional<List<String>> pick(List<String> names) {
-        List<String> picked = rivals.stream()
-                .flatMap(rival -> theOne(rival, names).stream())
-                .distinct()
-                .toList();
-        return Optional.of(picked).filter(both -> both.size() == rivals.size());
+    /** Whether each of the two is just one of the rows with these {@code names}, all of which it {@link #names}. */
+    boolean isBetween(List<String> names) {
+        return names.size() == 2 && !plain(names.getFirst()).equals(plain(names.getLast()));
     }
 
-    private static Optional<String> theOne(List<String> rival, List<String> names) {
-        List<String> having = names.stream()
-                .filter(name -> Superlative.termsOf(name).containsAll(rival))
-                .toList();
-        List<String> just = having.stream()
-                .filter(name -> rival.containsAll(Superlative.termsOf(name)))
-                .toList();
-        List<String> meant = just.isEmpty() ? having : just;
-        return meant.size() == 1 ? Optional.of(meant.getFirst()) : Optional.empty();
+    /** For each of the two, the terms by which its row is found. */
+    List<List<String>> terms() {
+        return rivals.stream().map(Superlative::termsOf).toList();
+    }
+
+    private static String plain(String name) {
+        return ARTICLE.matcher(String.join(" ", Texts.lowerCaseWords(name))).replaceFirst("");
     }
 }

@@ -10,15 +10,16 @@ public final class NoteTemplates {
     /** Logseq keeps its patterns among the other pages, in blocks with the property {@code template}. */
     private static final Pattern OF_LOGSEQ = Pattern.compile("(?:^|/)(?:pages|journals)/");
 
-    private static final Pattern BELOW_THE_PROPERTY =
-            Pattern.compile("(?:^| )template: [^:]{1,120}(?:: (?:true|false))?: To do: ");
+    /** The property comes first, or behind a block of the same name: "Redesign the mail template: header" is prose. */
+    private static final Pattern BELOW_THE_PROPERTY = Pattern.compile(
+            "(?i)^(?:template: [^:]{1,120}|([^:]{1,60}) template: \\1(?: template-including-parent)?)(?:: (?:true|false))?: To do: ");
 
     /** A place that the program fills in, by a name that only such programs have. */
     private static final Pattern OF_A_PROGRAM = Pattern.compile(
             "\\{\\{(?:date|title|time)\\b|<% ?(?:tp\\.|(?:current page|today|time|tomorrow|yesterday) ?%>)");
 
     private static final Pattern TO_BE_FILLED = Pattern.compile("\\{\\{ ?\\p{L}[^{}]{0,60}}}|<%[^%]{1,80}%>");
-    private static final Pattern CODE = Pattern.compile("`[^`]*+`");
+    private static final Pattern QUOTED = Pattern.compile("`[^`]*+`|\"[^\"]*+\"|“[^”]{0,300}+”");
     private static final Pattern OF_THE_MATTER =
             Pattern.compile("(?i)templat|placeholder|variable|insert|syntax|\\{\\{|<%");
 
@@ -40,7 +41,7 @@ public final class NoteTemplates {
         if (!text.contains("{{") && !text.contains("<%")) return false;
         String uri = claim.sources().getFirst().uri();
         return (FOLDER.matcher(uri).find() || OF_LOGSEQ.matcher(uri).find() && have(claim))
-                && TO_BE_FILLED.matcher(CODE.matcher(text).replaceAll("")).find()
+                && TO_BE_FILLED.matcher(QUOTED.matcher(text).replaceAll("")).find()
                 && !OF_THE_MATTER.matcher(question.text()).find();
     }
 }

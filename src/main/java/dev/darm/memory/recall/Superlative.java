@@ -173,7 +173,7 @@ public record Superlative(
         List<Candidate> believed = found.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();
-        List<Taking> taking = believed.stream()
+        List<Taking> all = believed.stream()
                 .flatMap(one ->
                         ComparedRow.of(
                                         this,
@@ -185,9 +185,11 @@ public record Superlative(
                 .sorted(Comparator.comparing(Taking::row, order())
                         .thenComparingInt(one -> one.claim.sources().getFirst().line()))
                 .toList();
-        List<Taking> all = between.map(two -> only(two, taking)).orElse(taking);
         List<ComparedRow> rows = all.stream().map(Taking::row).toList();
         if (rows.size() < 2
+                || between.filter(two -> !two.isBetween(
+                                rows.stream().map(ComparedRow::name).toList()))
+                        .isPresent()
                 || !ComparedRow.areComparable(rows)
                 || meansSomethingElse(rows)
                 || believed.stream().anyMatch(this::saysIt)) return Optional.empty();
@@ -203,12 +205,6 @@ public record Superlative(
     }
 
     private record Taking(Candidate claim, ComparedRow row) {}
-
-    private static List<Taking> only(Comparison two, List<Taking> all) {
-        List<String> names =
-                two.pick(all.stream().map(one -> one.row.name()).toList()).orElse(List.of());
-        return all.stream().filter(one -> names.contains(one.row.name())).toList();
-    }
 
     /** "The most goals" of players with a row for each game is a sum, and "the largest" of amounts below zero may be the lowest. */
     private boolean meansSomethingElse(List<ComparedRow> rows) {
@@ -227,6 +223,6 @@ public record Superlative(
                 && claim.toLowerCase(Locale.ROOT)
                         .contains(between.map(Comparison::word).orElse("the " + word))
                 && one.terms().containsAll(terms)
-                && between.stream().flatMap(two -> two.rivals().stream()).allMatch(one.terms()::containsAll);
+                && between.stream().flatMap(two -> two.terms().stream()).allMatch(one.terms()::containsAll);
     }
 }
