@@ -111,7 +111,7 @@ class ActorFailuresTest {
         ActorFailures failures = new ActorFailures(List.of());
 
         failures.heard(
-                0, "n1", ActorPaths.fromString("akka://work/system/sharding/" + path), new IllegalStateException());
+                0, "n1", ActorPaths.fromString("akka://shop/system/sharding/" + path), new IllegalStateException());
 
         assertThat(failures.first()).isEmpty();
     }

@@ -36,7 +36,7 @@ final class LexicalSearch extends AbstractBehavior<LexicalSearch.Command> {
     /** A purge may write the whole index anew, so one does for all that is forgotten within so long, in both tiers. */
     private static final Duration GATHER = Duration.ofSeconds(2);
 
-    /** What has changed is written after so long, for a start after a crash. Chosen: each time wears a memory card. */
+    /** Changes are written after so long, for a start after a crash. Chosen: each time wears a memory card. */
     private static final Duration KEEP = Duration.ofMinutes(10);
 
     private final TimerScheduler<Command> timers;

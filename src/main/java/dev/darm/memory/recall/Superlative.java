@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param between the two rows among which it is asked; empty where it is among all
  */
 public record Superlative(
-        String text, String word, String named, List<String> implied, List<String> terms, Optional<Comparison> between)
+        String text, String word, String named, List<String> implied, List<String> terms, Optional<Comparative> between)
         implements Survey {
 
     /** Before the question in a search for its rows. Its words are no terms. */
@@ -98,11 +98,11 @@ public record Superlative(
 
     /** @param asked the {@linkplain Question#wording wording} of {@code question} */
     static Optional<Superlative> worded(String asked, String question) {
-        Optional<Comparison> between = Comparison.worded(asked);
-        return worded(between.map(Comparison::superlative).orElse(asked), question, between);
+        Optional<Comparative> between = Comparative.worded(asked);
+        return worded(between.map(Comparative::superlative).orElse(asked), question, between);
     }
 
-    private static Optional<Superlative> worded(String asked, String question, Optional<Comparison> between) {
+    private static Optional<Superlative> worded(String asked, String question, Optional<Comparative> between) {
         Matcher parts = ASKS.matcher(asked);
         if (!parts.matches() || ANOTHER.matcher(asked).find()) return Optional.empty();
         Sense sense = Objects.requireNonNull(SENSES.get(parts.group("word")));
@@ -221,7 +221,7 @@ public record Superlative(
         String claim = one.claim().text();
         return Row.of(claim).cells().isEmpty()
                 && claim.toLowerCase(Locale.ROOT)
-                        .contains(between.map(Comparison::word).orElse("the " + word))
+                        .contains(between.map(Comparative::word).orElse("the " + word))
                 && one.terms().containsAll(terms)
                 && between.stream().flatMap(two -> two.terms().stream()).allMatch(one.terms()::containsAll);
     }

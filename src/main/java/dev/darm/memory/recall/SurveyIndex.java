@@ -92,7 +92,7 @@ final class SurveyIndex {
 
     private static Query rows(Superlative asked) {
         BooleanQuery.Builder any = new BooleanQuery.Builder();
-        for (List<String> rival : asked.between().map(Comparison::terms).orElse(List.of(List.of())))
+        for (List<String> rival : asked.between().map(Comparative::terms).orElse(List.of(List.of())))
             any.add(
                     having(
                             ROW,

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param word the comparative, in lower case
  * @param rivals the names of the two, in lower case and without an article
  */
-public record Comparison(String superlative, String word, List<String> rivals) {
+public record Comparative(String superlative, String word, List<String> rivals) {
 
     private static final Map<String, String> SUPERLATIVES = superlatives();
     private static final String WORD =
@@ -50,19 +50,19 @@ public record Comparison(String superlative, String word, List<String> rivals) {
     }
 
     /** The one that has the {@linkplain Question#wording wording} {@code asked}. */
-    static Optional<Comparison> worded(String asked) {
+    static Optional<Comparative> worded(String asked) {
         if (!asked.contains(" or ") && !asked.contains(" than ") || asked.contains(" not ")) return Optional.empty();
         return Stream.of(WHICH, WHETHER)
                 .map(form -> form.matcher(asked))
                 .filter(Matcher::matches)
                 .findFirst()
-                .map(Comparison::of)
+                .map(Comparative::of)
                 .filter(both -> both.terms().stream().noneMatch(List::isEmpty));
     }
 
-    private static Comparison of(Matcher parts) {
+    private static Comparative of(Matcher parts) {
         String word = parts.group("word");
-        return new Comparison(
+        return new Comparative(
                 "which%s %s the %s%s"
                         .formatted(
                                 parts.group("kind"),
