@@ -293,6 +293,7 @@ final class MarkdownInline {
                 text.startsWith("{%", at) ? "%}" : text.startsWith("{{<", at) || text.startsWith("{{%", at) ? "}}" : "";
         int end = closing.isEmpty() ? -1 : text.indexOf(closing, at, Math.min(text.length(), at + LONGEST_SPAN));
         if (end < 0) return at;
+        if (closing.equals("}}")) out.append(Shortcodes.inPlaceOf(text, at, end + closing.length()));
         keepLineBreaks(at, end);
         return end + closing.length();
     }

@@ -170,6 +170,20 @@ class StrayMarksTest {
                 .containsExactly("[Garage] The rent is 80 euros.", "[Garage] The rent is 65 euros.");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        The sacks are {{< sackSize >}} litres.                         | The sacks are [sackSize] litres.
+        The receipt goes to {{< role "warden" >}}.                     | The receipt goes to [role warden].
+        Each {{< term text="berth" id="b4" >}} has a tap.              | Each berth has a tap.
+        The gate is {{< mark >}} never {{< /mark >}} locked.           | The gate is never locked.
+        The {{< icon "bell" >}} bell rings at noon.                    | The bell rings at noon.
+        The [rules]({{< ref "/rules.md" >}}) hang by the door.         | The rules hang by the door.
+        The pump is new. {{< toc >}}                                   | The pump is new.
+        """)
+    void aShortcodeThatStandsForAWordLeavesNoHole(String line, String claim) {
+        assertThat(ReadClaims.texts("a.md", line + "\n")).containsExactly(claim);
+    }
+
     @Test
     void aMergeWithinATableLeavesItWhole() {
         String rows =
