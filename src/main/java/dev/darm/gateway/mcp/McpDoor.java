@@ -245,7 +245,8 @@ public final class McpDoor {
         List<String> unused = new ArrayList<>();
         if (read.path("method").asText().equals("tools/call")) {
             JsonNode schema = schemas.get(params.path("name").asText());
-            if (schema == null) return error(read.get("id"), second ? 400 : 200, INVALID_PARAMS, noTool(params));
+            if (schema == null)
+                return error(read.get("id"), second ? 400 : 200, INVALID_PARAMS, noTool(params, offered));
             JsonNode arguments = ModelArguments.fit(params.path("arguments"), schema, unused);
             if (!arguments.isObject())
                 return error(
@@ -304,11 +305,16 @@ public final class McpDoor {
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
 
-    private String noTool(JsonNode params) {
+    private String noTool(JsonNode params, Set<ToolGroup> offered) {
         return (params.path("name").isTextual()
                         ? "there is no tool '" + params.path("name").asText() + "'"
                         : "expected params with the name of a tool and its arguments")
-                + "; the tools are " + String.join(", ", schemas.keySet());
+                + "; the tools are "
+                + String.join(
+                        ", ",
+                        schemas.keySet().stream()
+                                .filter(name -> offered.stream().anyMatch(group -> group.has(name)))
+                                .toList());
     }
 
     /** Says which arguments a tool did not use. Those without any, and those of the reference server, take what comes without a word. */

@@ -382,7 +382,7 @@ public final class ToolText {
 
     static String imported(JsonNode reply) {
         List<String> lines = new ArrayList<>();
-        lines.add("Told in your name: %s; entries that no longer held: %s."
+        lines.add("Told in your name, beside what you had told already: %s; entries that no longer held: %s."
                 .formatted(reply.path("words"), reply.path("passedOver")));
         for (JsonNode why : reply.path("refused")) lines.add("Not taken: " + why.asText());
         return String.join("\n", lines);
