@@ -407,6 +407,27 @@ class ConsoleIT {
     }
 
     @Test
+    void whoHasATokenOfTheirOwnIsPromisedNothingThatTakesThatOfTheNodes() throws Exception {
+        cluster.learn(0, "sweep.txt", "The sweep charges 70 pounds a flue.");
+        String token = cluster.tell("agent", "suvi").out().lines().findFirst().orElseThrow();
+        Browser page = page("overview", PHONE);
+        page.value("sessionStorage.setItem('darm-token', '" + token + "')");
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            page.value(
+                    "document.querySelector('#question').value = 'How much does the sweep charge?', document.querySelector('form.ask button').click()");
+            shows(page, "Wrong answer");
+        });
+
+        click(page, "Wrong answer");
+        shows(page, "With a personal token the answer stays as it is.");
+        page.value("location.hash = '#documents'");
+        shows(page, "sweep.txt");
+        click(page, "sweep.txt");
+        shows(page, "It takes the token of the nodes to correct");
+        page.value("sessionStorage.clear()");
+    }
+
+    @Test
     void aLinkFillsInItsTokenLeavesTheAddressAndWaitsForATap() throws Exception {
         String link = cluster.tell("agent", "ines@home", "--link")
                 .out()

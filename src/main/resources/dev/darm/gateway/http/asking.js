@@ -39,8 +39,8 @@ function answered(answer, place) {
   const thanks = h("span", { role: "status" });
   const rate = (vote, words) => h("button", { class: "plain", type: "button", onclick: event => during(event.target, thanks, async () => {
     await call("feedback", { answer: answer.id, vote });
-    thanks.replaceChildren(vote === "up" ? dim("Thank you.") : h("span", { class: "small" }, "It is no answer to this question any longer. To put it right, ",
-      answer.sources.length ? [h("button", { class: "link", type: "button", onclick: () => read(answer.sources[0], said(answer)) }, "open its source"), " or "] : "", h("a", { href: "#documents" }, "write a note"), "."));
+    thanks.replaceChildren(vote === "up" ? dim("Thank you.") : h("span", { class: "small" }, speaker() ? "Counted. With a personal token the answer stays as it is." : "It is no answer to this question any longer.", " To put it right, ",
+      answer.sources.length && !speaker() ? [h("button", { class: "link", type: "button", onclick: () => read(answer.sources[0], said(answer)) }, "open its source"), " or "] : "", h("a", { href: "#documents" }, "write a note"), "."));
   }) }, words);
   place.replaceChildren(
     h("p", { class: "answer" }, said(answer)), caution(answer),
@@ -51,10 +51,11 @@ function answered(answer, place) {
       dim(`  confidence ${answer.confidence.toFixed(2)}, ${answer.latencyMs.toFixed(0)} ms on ${answer.node}`)),
     sources(answer),
     ...answer.path.map(step => beside(step, "Because: ")),
-    ...answer.nearest.map(near => beside(near, "Also: ")),
     answer.before ? beside(answer.before, "Earlier it was: ") : "",
     ...answer.otherwise.map(other => beside(other, h("span", { class: "warn" }, `Another source says otherwise, and ${ages[other.age]}: `))),
     answer.contested ? beside(answer.contested, "Contested by: ") : "",
+    // last, for on a phone it would push what says otherwise off the screen
+    ...answer.nearest.map(near => beside(near, "Also: ")),
     h("div", { class: "actions" }, rate("up", "Good answer"), rate("down", "Wrong answer"),
       h("a", { class: "small", href: "#memory?" + query({ words: answer.text }) }, "Who says so?"), thanks),
     why(answer));

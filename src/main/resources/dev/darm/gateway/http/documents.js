@@ -112,6 +112,7 @@ async function read(source, words) {
 function readerActions(whole) {
   const { uri } = whole;
   const told = toldBy(uri);
+  if (speaker() && !told) return h("p", { class: "dim small" }, "It takes the token of the nodes to correct or withdraw a document. A note of yours that says otherwise is shown beside its answers.");
   const note = h("div", { role: "status" });
   const text = told ? undefined : writtenOut(whole);
   const edit = text === undefined ? "" : h("button", { class: "plain", type: "button", onclick: () => {
