@@ -89,6 +89,12 @@ final class Fit {
             "(?:there (?:are|will be) \\S++ |the |these |our )?(?:\\S++ )?(?:roles|positions|offices|officers|posts)\\b(?! of)"
                     + "(?: (?:are|that|which)\\b[^:]{0,80})?: (.{1,2000}?)\\.?");
 
+    private static final Pattern WHO_DOES = Pattern.compile("(?i)\\s*who (\\p{L}++) ");
+
+    /** With a right or a duty behind it: "Those who own one are Ana and Ben" names them. */
+    private static final Pattern WHOEVER_DOES = Pattern.compile(
+            "(?i)(?:(?:those|anyone|anybody|everyone|everybody) who|whoever) (\\p{L}++) [^,;:(]{0,80}?\\b(?:can|may|must|should|shall)\\b");
+
     /** A question that picks among things of its own, and does not point back at what was told. */
     private static final Pattern OF_ITS_OWN =
             Pattern.compile("(?i)which (?!.*\\b(?:this|that|it|its|these|those|them|they)\\b).*");
@@ -216,7 +222,7 @@ final class Fit {
                 && !asksForACauseOrACure()
                 && !(negatesInPassing() && candidate.likely().orElse(0) >= LIKELY)) return false;
         if (yesOrNo) return true;
-        if (onlyRepeatsThePremise(text)) return false;
+        if (onlyRepeatsThePremise(text) || onlySpeaksOfWhoever(text)) return false;
         if (tellsOnlyOfTheRole(text) || details.areLackingIn(text)) return false;
         // "old" is no term, so all on that name would answer
         if (kinds.asksHowOld() && kind(text) == Kinds.Finding.MISSING && !isVouchedFor(candidate)) return false;
@@ -286,6 +292,15 @@ final class Fit {
         String items = list.group(1);
         return List.of(items.split(items.contains(";") ? "; (?:and )?" : ", (?:and )?| and "))
                 .contains(role);
+    }
+
+    /** "Those who own a share may use it" does not tell who owns one. */
+    private boolean onlySpeaksOfWhoever(String text) {
+        Matcher asked = WHO_DOES.matcher(question.text());
+        if (!asked.lookingAt()) return false;
+        Matcher said = WHOEVER_DOES.matcher(text);
+        List<String> deed = informative(asked.group(1));
+        return said.lookingAt() && !deed.isEmpty() && deed.equals(informative(said.group(1)));
     }
 
     /** Whether it has words of what is told before the question, and none of a question that could stand alone: "I see a logo. Which command updates the boot loader?" */

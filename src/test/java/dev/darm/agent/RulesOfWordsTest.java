@@ -153,6 +153,9 @@ class RulesOfWordsTest {
             Who is the treasurer?         | The posts are: Chair Ivo; Treasurer Ines.      | true
             Who is the treasurer?         | The offices are: Chair, Ivo; Treasurer, Ines.  | true
             Who is the treasurer?         | Ivo holds two offices: treasurer and warden.   | true
+            Who owns the canoe?           | Those who own a share can use the canoe.       | false
+            Who can use the canoe?        | Those who own a share can use the canoe.       | true
+            Who owns the canoe?           | Those who own the canoe are Ana and Ben.       | true
             What does the treasurer do?   | The treasurer keeps the books of the club.     | true
             """)
     void theDutiesOfARoleDoNotTellWhoHasIt(String question, String claim, boolean mayAnswer) {
