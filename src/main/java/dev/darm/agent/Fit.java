@@ -89,7 +89,8 @@ final class Fit {
             "(?:there (?:are|will be) \\S++ |the |these |our )?(?:\\S++ )?(?:roles|positions|offices|officers|posts)\\b(?! of)"
                     + "(?: (?:are|that|which)\\b[^:]{0,80})?: (.{1,2000}?)\\.?");
 
-    private static final Pattern WHO_DOES = Pattern.compile("(?i)\\s*who (\\p{L}++) ");
+    private static final Pattern WHO_DOES =
+            Pattern.compile("(?i)\\s*who (?!(?:is|are|was|has|have|does|do|did|can|may|must|should|will) )(\\p{L}++) ");
 
     /** With a right or a duty behind it: "Those who own one are Ana and Ben" names them. */
     private static final Pattern WHOEVER_DOES = Pattern.compile(
@@ -299,8 +300,7 @@ final class Fit {
         Matcher asked = WHO_DOES.matcher(question.text());
         if (!asked.lookingAt()) return false;
         Matcher said = WHOEVER_DOES.matcher(text);
-        List<String> deed = informative(asked.group(1));
-        return said.lookingAt() && !deed.isEmpty() && deed.equals(informative(said.group(1)));
+        return said.lookingAt() && Terms.english(asked.group(1)).equals(Terms.english(said.group(1)));
     }
 
     /** Whether it has words of what is told before the question, and none of a question that could stand alone: "I see a logo. Which command updates the boot loader?" */
