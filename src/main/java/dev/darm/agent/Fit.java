@@ -92,9 +92,9 @@ final class Fit {
     private static final Pattern WHO_DOES =
             Pattern.compile("(?i)\\s*who (?!(?:is|are|was|has|have|does|do|did|can|may|must|should|will) )(\\p{L}++) ");
 
-    /** With a right or a duty behind it: "Those who own one are Ana and Ben" names them. */
+    /** Perhaps behind its place, and with a right or a duty behind it: "Those who own one are Ana and Ben" names them. */
     private static final Pattern WHOEVER_DOES = Pattern.compile(
-            "(?i)(?:(?:those|anyone|anybody|everyone|everybody) who|whoever) (\\p{L}++) [^,;:(]{0,80}?\\b(?:can|may|must|should|shall)\\b");
+            "(?i)(?:[^:]{1,200}: )?(?:(?:those|anyone|anybody|everyone|everybody) who|whoever) (\\p{L}++) [^,;:(]{0,80}?\\b(?:can|may|must|should|shall)\\b");
 
     /** A question that picks among things of its own, and does not point back at what was told. */
     private static final Pattern OF_ITS_OWN =

@@ -156,6 +156,7 @@ class RulesOfWordsTest {
             Who owns the canoe?           | Those who own a share can use the canoe.       | false
             Who can use the canoe?        | Those who own a share can use the canoe.       | true
             Who owns the canoe?           | Those who own the canoe are Ana and Ben.       | true
+            Who owns the canoe?           | Boat / Canoe: Those who own a share can use it. | false
             Who can use the canoe?        | Those who can swim may use the canoe.          | true
             What does the treasurer do?   | The treasurer keeps the books of the club.     | true
             """)
