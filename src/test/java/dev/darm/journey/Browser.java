@@ -174,9 +174,9 @@ final class Browser implements AutoCloseable {
         Files.write(file, Base64.getDecoder().decode(picture.path("data").asText()));
     }
 
-    /** The text that a reader sees. */
+    /** The text that a reader sees; none while a page has only begun to load. */
     String text() throws Exception {
-        return value("document.body.innerText").asText();
+        return value("document.body?.innerText ?? ''").asText();
     }
 
     @Override
