@@ -48,12 +48,20 @@ final class CalendarMarkdown {
     /** By the id of a series, the events that take the place of some of its own. */
     private final Map<String, List<VObject>> changes = new HashMap<>();
 
+    /** By the id of a series, its beginning, where that names a time zone. */
+    private final Map<String, CalendarTime> beginnings = new HashMap<>();
+
     private CalendarMarkdown(List<VObject> all, ZoneId own) {
         this.calendar = all.getFirst();
         this.zones = new CalendarZones(all, own);
         for (VObject one : all)
             if (one.first("RECURRENCE-ID").isPresent())
                 changes.computeIfAbsent(one.text("UID"), _ -> new ArrayList<>()).add(one);
+            else if (one.first("RRULE").isPresent())
+                written(one, "DTSTART")
+                        .filter(start -> start.timed() && !start.zone().equals(CalendarTime.UTC))
+                        .findFirst()
+                        .ifPresent(start -> beginnings.put(one.text("UID"), start));
     }
 
     static void read(Path file, ZoneId own, TextSink out) throws IOException, NotConverted {
@@ -93,9 +101,15 @@ final class CalendarMarkdown {
                 || calendar.text("METHOD").equalsIgnoreCase("CANCEL");
     }
 
-    /** The days of a series are those of the zone that it is written in. */
+    /** The days of a series, and of its exceptions, are those of the zone that it is written in. */
     private Optional<CalendarTime> time(VObject one, String name) {
-        return written(one, name).findFirst().map(time -> one.first("RRULE").isPresent() ? time : zones.atHome(time));
+        return written(one, name).findFirst().map(time -> {
+            if (one.first("RRULE").isPresent()) return time;
+            CalendarTime series = one.first("RECURRENCE-ID").isPresent() ? beginnings.get(one.text("UID")) : null;
+            return series != null && time.zone().equals(CalendarTime.UTC)
+                    ? time.inTheZoneOf(series)
+                    : zones.atHome(time);
+        });
     }
 
     private Stream<CalendarTime> written(VObject one, String name) {
@@ -114,7 +128,7 @@ final class CalendarMarkdown {
         String text = description(event);
         boolean brief = text.length() <= LONGEST_NOTE && !text.contains("\n");
         rows.add(cells(
-                name + doubt(event),
+                name + (isMovedOnce(event) ? " (as an exception)" : "") + doubt(event),
                 begins.filter(start -> start.at().getYear() != NO_YEAR)
                         .map(start -> from(event) + date(event, start))
                         .orElse(""),
@@ -124,6 +138,14 @@ final class CalendarMarkdown {
                 people(event)));
         rows.getLast().add(brief ? text.replace("|", "\\|") : "");
         if (!brief) section(event, text);
+    }
+
+    /** Else its time would pass for that of the whole series. */
+    private boolean isMovedOnce(VObject event) {
+        return !holdsOnwards(event)
+                && written(event, "RECURRENCE-ID")
+                        .anyMatch(usual -> written(event, "DTSTART")
+                                .anyMatch(now -> !now.at().isEqual(usual.at())));
     }
 
     private static String from(VObject event) {

@@ -134,12 +134,12 @@ final class ChatLines {
             String piece = part.isTextual() ? part.asText() : part.path("text").asText();
             if (!part.path("type").asText().equals("strikethrough")) words.append(piece);
         }
-        String from =
-                message.has("forwarded_from") ? message.path("forwarded_from").asText(NO_ACCOUNT) : "";
+        // the "I" of a message is who wrote it, whoever has passed it on
+        boolean forwarded = message.has("forwarded_from");
         return Optional.of(new Message(
                 LocalDateTime.parse(message.path("date").asText()),
-                message.path("from").asText(NO_ACCOUNT),
-                from.isEmpty() || words.isEmpty() ? words.toString() : "(from " + from + ") " + words));
+                message.path(forwarded ? "forwarded_from" : "from").asText(NO_ACCOUNT),
+                forwarded && !words.isEmpty() ? "(forwarded) " + words : words.toString()));
     }
 
     private Optional<Message> slack(JsonNode message) {

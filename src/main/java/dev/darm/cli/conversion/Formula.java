@@ -6,10 +6,11 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 
-/** A formula of Word (OMML) or of the web (MathML) in one line. Its letters alone would make 12 of a half, and 106 of a million. */
+/** A formula of Word (OMML) or of the web and LibreOffice (MathML) in one line. Its letters alone would make 12 of a half, and 106 of a million. */
 final class Formula {
 
-    private static final Pattern ONE_TERM = Pattern.compile("[\\p{L}\\p{N}.,]*|\\([^()]*\\)");
+    /** Not a product: 1/2n would be half of n. */
+    private static final Pattern ONE_TERM = Pattern.compile("[\\p{N}.,]*|\\p{L}[\\p{L}\\p{N}.,]*|\\([^()]*\\)");
 
     private Formula() {}
 

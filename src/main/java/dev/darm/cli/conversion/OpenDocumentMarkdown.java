@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,10 +58,24 @@ final class OpenDocumentMarkdown {
             if (body == null)
                 throw new NotConverted(
                         "it is no text, spreadsheet or presentation of OpenDocument, whatever its name says");
+            if (!body.nameIs("office:spreadsheet")) putFormulasInPlace(body, zip);
             OpenDocumentMarkdown reading = new OpenDocumentMarkdown(List.of(zip.xml("styles.xml"), content));
             if (body.nameIs("office:text")) reading.text(body, out);
             else if (body.nameIs("office:presentation")) reading.slides(body, out);
             else reading.sheets(body, out);
+        }
+    }
+
+    /** A formula is an object in a frame, mostly with a file of its own. */
+    private static void putFormulasInPlace(Element body, ZipFolder zip) throws IOException, NotConverted {
+        for (Element object : body.select("draw|frame > draw|object")) {
+            String folder = object.attr("xlink:href").replaceAll("^\\./|/$", "");
+            Element math = (folder.isEmpty() ? object : zip.xml(folder + "/content.xml")).firstElementChild();
+            if (math == null || !math.tag().localName().equals("math")) continue;
+            for (Element part : math.getAllElements()) part.tagName(part.tag().localName());
+            Element frame = Objects.requireNonNull(object.parent());
+            if (frame.closest("text|p, text|h") != null) frame.replaceWith(math);
+            else object.replaceWith(new Element("text:p").appendChild(math));
         }
     }
 
@@ -183,6 +198,7 @@ final class OpenDocumentMarkdown {
             switch (element.tagName()) {
                 case "text:s", "text:tab" -> out.appendText(" ".repeat(count(element, "text:c", 80)));
                 case "text:line-break" -> out.appendElement("br");
+                case "math" -> out.appendText(Formula.behind(out.wholeText(), element));
                 case "text:span" -> styled(element, out);
                 case "text:note" -> {
                     notes.addAll(element.select("> text|note-body"));

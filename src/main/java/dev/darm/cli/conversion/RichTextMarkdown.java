@@ -217,7 +217,10 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
     private void layOut(Command command, int parameter) {
         switch (command) {
             case line, nestrow -> paragraph.appendElement("br");
-            case par, sect, page -> endParagraph();
+            case par, sect, page -> {
+                // where only its end was deleted, its last sentence goes on in the next
+                if (!look.contains(Look.DELETED) || !paragraph.hasText()) endParagraph();
+            }
             case pard -> {
                 inTable = false;
                 heading = 0;

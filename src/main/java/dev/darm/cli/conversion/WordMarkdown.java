@@ -48,7 +48,7 @@ final class WordMarkdown {
     /** Puts paragraphs and tables into {@code out}; items that follow one another become lists. */
     private void blocks(Element from, Element out) {
         NestedLists lists = new NestedLists(out);
-        for (Element block : from.children()) {
+        for (Element block : joined(from)) {
             switch (block.tagName()) {
                 case "w:p" -> paragraph(block, out, lists);
                 case "w:tbl" -> {
@@ -62,6 +62,33 @@ final class WordMarkdown {
                 default -> {}
             }
         }
+    }
+
+    /** The children of {@code from}, where a paragraph whose end was deleted under tracked changes has the next within it, as part of its last sentence. */
+    private static List<Element> joined(Element from) {
+        List<Element> blocks = new ArrayList<>();
+        boolean open = false;
+        for (Element block : from.children()) {
+            // bookmarks and the like stand between paragraphs too
+            if (block.childNodeSize() == 0 && !block.nameIs("w:p")) continue;
+            boolean goesOn = open && block.nameIs("w:p");
+            if (goesOn) blocks.getLast().appendChild(block.clone().tagName("w:customXml"));
+            else blocks.add(block);
+            open = hasLostItsEnd(block) && (goesOn || keepsText(block));
+        }
+        return blocks;
+    }
+
+    private static boolean hasLostItsEnd(Element block) {
+        Element properties = block.firstElementChild();
+        return properties != null
+                && properties.tagName().equals("w:pPr")
+                && properties.selectFirst("> w|rPr > :is(w|del, w|moveFrom)") != null;
+    }
+
+    private static boolean keepsText(Element paragraph) {
+        return paragraph.getElementsByTag("w:t").stream()
+                .anyMatch(text -> text.hasText() && text.closest("w|moveFrom") == null);
     }
 
     private void paragraph(Element paragraph, Element out, NestedLists lists) {

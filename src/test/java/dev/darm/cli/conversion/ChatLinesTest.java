@@ -97,6 +97,6 @@ class ChatLinesTest {
         assertThat(chat(Files.writeString(folder.resolve("result.json"), json))
                         .getFirst()
                         .text())
-                .contains("Deleted Account: The port is 70.", "Ben: (from Deleted Account) I am away.");
+                .contains("Deleted Account: The port is 70.", "Deleted Account: (forwarded) I am away.");
     }
 }

@@ -97,8 +97,31 @@ class EverydayFormatsTest {
                 .satisfiesExactly(
                         series -> assertThat(series)
                                 .endsWith("every week on Friday, but not on 10 July 2026, 17 July 2026"),
-                        moved -> assertThat(moved).contains("Saturday, 11 July 2026"),
+                        moved -> assertThat(moved).contains("Choir (as an exception)", "Saturday, 11 July 2026"),
                         task -> assertThat(task).isEqualTo("To do: Pay the rent (due on 1 August 2026)"));
+    }
+
+    @Test
+    void anExceptionThatIsWrittenInUtcIsOnTheDayOfItsSeries() throws Exception {
+        String event = "BEGIN:VEVENT~UID:7~SUMMARY:Choir~%s~END:VEVENT~";
+
+        assertThat(calendar(event.formatted("RECURRENCE-ID:20260711T000000Z~STATUS:CANCELLED")
+                        + event.formatted("RECURRENCE-ID:20260718T000000Z~DTSTART:20260718T000000Z~LOCATION:Pier")
+                        + event.formatted("DTSTART;TZID=America/New_York:20260703T200000~RRULE:FREQ=WEEKLY")))
+                .satisfiesExactly(
+                        dropped -> assertThat(dropped).endsWith("cancelled, was 10 July 2026"),
+                        elsewhere -> assertThat(elsewhere)
+                                .contains("Friday, 17 July 2026; Time: 20:00 (America/New_York)")
+                                .doesNotContain("exception"),
+                        series -> assertThat(series).endsWith("but not on 10 July 2026"));
+    }
+
+    @Test
+    void inRichTextASentenceGoesOnOverADeletedEndOfAParagraph() throws Exception {
+        assertThat(text(
+                        "a.rtf",
+                        "{\\rtf1 Guests may not {\\deleted smoke.\\par Members may }park here.\\par Ask.\\par}"))
+                .isEqualTo("Guests may not park here.\n\nAsk.");
     }
 
     @ParameterizedTest

@@ -249,6 +249,18 @@ class SpreadsheetsTest {
     }
 
     @Test
+    void aFormulaOfLibreOfficeStaysInItsSentence() throws Exception {
+        Path file = SampleFiles.zip(folder.resolve("a.odt"), Map.of("content.xml", """
+                <office:body><office:text><text:p>Take 2<draw:frame><draw:object xlink:href="./Object 1"/><draw:image/></draw:frame> of \
+                <draw:frame><draw:object><math:math><math:msup><math:mn>10</math:mn><math:mn>6</math:mn></math:msup></math:math></draw:object></draw:frame>.</text:p>
+                </office:text></office:body>""", "Object 1/content.xml", """
+                <?xml version="1.0"?>
+                <math><semantics><mfrac><mn>1</mn><mn>2</mn></mfrac><annotation>1 over 2</annotation></semantics></math>"""));
+
+        assertThat(SampleFiles.text(file, FileFormat.OPEN_DOCUMENT)).isEqualTo("Take 2 1/2 of 10⁶.");
+    }
+
+    @Test
     void cellsOfLibreOfficeThatAreRepeatedKeepTheirColumns() throws Exception {
         String cell = "<table:table-cell %s><text:p>%s</text:p></table:table-cell>";
 

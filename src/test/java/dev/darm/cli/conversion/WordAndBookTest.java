@@ -136,6 +136,30 @@ class WordAndBookTest {
     }
 
     @Test
+    void aProductBelowTheLineOfAFractionStaysThere() throws Exception {
+        assertThat(word(paragraph("", "<m:oMath><m:f>" + term("num", "1") + term("den", "2n") + "</m:f></m:oMath>")))
+                .isEqualTo("1/(2n)");
+    }
+
+    @Test
+    void aSentenceGoesOnOverADeletedEndOfAParagraph() throws Exception {
+        String open =
+                "<w:p><w:pPr><w:rPr><w:del/></w:rPr></w:pPr>%s<w:del><w:r><w:delText>smoke.</w:delText></w:r></w:del></w:p>";
+
+        assertThat(word(open.formatted(run("Guests may not ")) + "<w:bookmarkEnd/>" + open.formatted("")
+                        + paragraph("", run("park here.")) + open.formatted(run("Ask."))))
+                .isEqualTo("Guests may not park here.\n\nAsk.");
+    }
+
+    @Test
+    void aHeadingThatWasMovedAwayMakesNoHeadingOfWhatFollowedIt() throws Exception {
+        String moved = "<w:p><w:pPr><w:outlineLvl w:val=\"0\"/><w:rPr><w:moveFrom/></w:rPr></w:pPr><w:moveFrom>"
+                + run("Boats") + "</w:moveFrom></w:p>";
+
+        assertThat(word(moved + paragraph("", run("Ask.")))).isEqualTo("Ask.");
+    }
+
+    @Test
     void signsOfTheFontSymbolAreWhatItShows() throws Exception {
         String sign = "<w:r><w:sym w:font=\"Symbol\" w:char=\"%s\"/></w:r>";
         String letter = "<w:r><w:rPr><w:rFonts w:ascii=\"Symbol\"/></w:rPr><w:t>m</w:t></w:r>";
