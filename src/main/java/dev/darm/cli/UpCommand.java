@@ -123,8 +123,8 @@ final class UpCommand implements Callable<Integer> {
         // the mark of the first start does not go along when data folders are moved
         boolean used =
                 status.filter(told -> told.at("/counts/documents").asLong() > 0).isPresent();
-        feedOnce(deployment, !noFeed && !used, out);
-        announce(deployment, out);
+        boolean examples = feedOnce(deployment, !noFeed && !used, out);
+        announce(deployment, examples, out);
         if (follow) {
             LogsCommand.follow(deployment.processes(), out);
         } else {
@@ -287,10 +287,11 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private void feedOnce(Deployment deployment, boolean wanted, PrintWriter out) throws InterruptedException {
+    /** True where the examples were fed now. */
+    private boolean feedOnce(Deployment deployment, boolean wanted, PrintWriter out) throws InterruptedException {
         Path fed = deployment.runFolder().resolve("fed");
         Path docs = Deployment.home().resolve("examples").resolve("corpus");
-        if (Files.exists(fed) || !Files.isDirectory(docs)) return;
+        if (Files.exists(fed) || !Files.isDirectory(docs)) return false;
         if (wanted) {
             out.println("First start: feeding " + docs + " …");
             out.flush();
@@ -304,16 +305,19 @@ final class UpCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + fed + ": " + e.getMessage(), e);
         }
+        return wanted;
     }
 
-    private void announce(Deployment deployment, PrintWriter out) {
+    /** @param examples whether memory surely has them: since an earlier start they may have been withdrawn */
+    private void announce(Deployment deployment, boolean examples, PrintWriter out) {
         out.printf("%nConsole: %s/darm%n", deployment.addresses().get(0));
         out.println("Token for changing requests: " + deployment.nodes().get(0).tokenFile());
         boolean usual = Deployment.isUsual(deployment.folder());
         String folder = usual ? "" : " " + deployment.folder();
         out.printf(
-                "Ask:     ./darm ask%s \"What does an agent's claim need before it becomes long-term memory?\"%n",
-                folder.isEmpty() ? "" : " -d" + folder);
+                "Ask:     ./darm ask%s \"%s\"%n",
+                usual ? "" : " -d" + folder,
+                examples ? "What does an agent's claim need before it becomes long-term memory?" : "your question");
         out.println("Feed:    ./darm ingest" + (usual ? "" : " -d" + folder) + " --watch ~/Documents");
         out.println("Stop:    ./darm down" + folder);
         if (deployment.nodes().get(0).all().getString("darm.model.url").isBlank())

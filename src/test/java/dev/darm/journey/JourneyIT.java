@@ -48,7 +48,7 @@ class JourneyIT {
             assertThat(up.out()).contains("All 4 nodes are ready").contains("Console: http://127.0.0.1:");
             LocalCluster.Ran again = cluster.up();
             assertThat(again.exit()).as(again::toString).isZero();
-            assertThat(again.out()).contains("node-1 runs already");
+            assertThat(again.out()).contains("node-1 runs already").doesNotContain("an agent's claim");
 
             LocalCluster.Ran fed = cluster.tell("ingest", notes.toString());
             assertThat(fed.exit()).as(fed::toString).isZero();
