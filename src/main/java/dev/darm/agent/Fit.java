@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,6 +163,9 @@ final class Fit {
     /** The role of which the question asks who has it; else empty. */
     private final String role;
 
+    /** The terms of the verb of which the question asks who does it; else empty. */
+    private final Optional<List<String>> deed;
+
     /** Where a statement stands before the question, the terms that only the question has; else none. */
     private final Set<String> beyondThePremise = new HashSet<>();
 
@@ -185,6 +189,8 @@ final class Fit {
         this.doer = does.matches() ? does.group(1) : "";
         Matcher who = WHO_HAS_THE_ROLE.matcher(question.text());
         this.role = who.matches() ? who.group(1) : "";
+        Matcher whoDoes = WHO_DOES.matcher(question.text());
+        this.deed = whoDoes.lookingAt() ? Optional.of(Terms.english(whoDoes.group(1))) : Optional.empty();
         Asking parts = Asking.of(question.text());
         if (!parts.told().isEmpty() && OF_ITS_OWN.matcher(parts.asked()).matches()) {
             beyondThePremise.addAll(informative(parts.asked()));
@@ -297,10 +303,9 @@ final class Fit {
 
     /** "Those who own a share may use it" does not tell who owns one. */
     private boolean onlySpeaksOfWhoever(String text) {
-        Matcher asked = WHO_DOES.matcher(question.text());
-        if (!asked.lookingAt()) return false;
+        if (deed.isEmpty()) return false;
         Matcher said = WHOEVER_DOES.matcher(text);
-        return said.lookingAt() && Terms.english(asked.group(1)).equals(Terms.english(said.group(1)));
+        return said.lookingAt() && deed.get().equals(Terms.english(said.group(1)));
     }
 
     /** Whether it has words of what is told before the question, and none of a question that could stand alone: "I see a logo. Which command updates the boot loader?" */

@@ -170,6 +170,7 @@ public record Superlative(
 
     /** The winners among {@code found}. Empty unless two rows at least take part and all can be compared, and where a sentence has the answer in so many words. */
     public Optional<Winners> among(List<Candidate> found) {
+        record Taking(Candidate claim, ComparedRow row) {}
         List<Candidate> believed = found.stream()
                 .filter(one -> one.standing() != Standing.QUARANTINED)
                 .toList();
@@ -203,8 +204,6 @@ public record Superlative(
                         .map(Taking::claim),
                 rows.getFirst().cell().head()));
     }
-
-    private record Taking(Candidate claim, ComparedRow row) {}
 
     /** "The most goals" of players with a row for each game is a sum, and "the largest" of amounts below zero may be the lowest. */
     private boolean meansSomethingElse(List<ComparedRow> rows) {
