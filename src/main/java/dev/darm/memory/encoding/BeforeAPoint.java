@@ -22,7 +22,7 @@ record BeforeAPoint(Pattern pattern, int reach) {
         for (int point = text.indexOf('.');
                 point >= 0 && point + 1 < text.length();
                 point = text.indexOf('.', point + 1))
-            if (Character.isWhitespace(text.charAt(point + 1))
+            if ((Character.isWhitespace(text.charAt(point + 1)) || Character.isSpaceChar(text.charAt(point + 1)))
                     && matcher.region(Math.max(0, point + 1 - reach), point + 1).find()) return true;
         return false;
     }

@@ -58,7 +58,14 @@ final class InnerPoints {
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final BeforeAPoint OF_SEVERAL_WORDS = BeforeAPoint.of(
             8,
-            "(?<![\\p{L}.])(?:[ou]\\. ?g|i\\. ?d\\. ?R|[uv]\\. ?a|z\\. ?(?:T|Zt?|B|H)|u\\. ?U|m\\. ?E|d\\. ?h|bzgl|gg\u00FC|einschl|ehem)\\.(?= \\p{Lu})");
+            "(?<![\\p{L}.])(?:[ou]_g|i_d_R|i_Allg|[uv]_a|z_(?:T|Zt?|B|Bsp|Hd?)|u_U|(?<!\\d )m_E|d_h|bzgl|gg\u00FC|einschl|ehem)\\.(?=\\h[^\\s\\p{Ll}]|\\n\\p{Lu})"
+                    .replace("_", "\\.[\\h\\n]?"));
+
+    /** The point within such an abbreviation that stands before a capital, whatever follows the whole: "u. U. nicht", "50 n. Chr.". */
+    private static final BeforeAPoint BEFORE_ITS_CAPITAL = BeforeAPoint.of(
+            5,
+            "(?<![\\p{L}.])(z(?=_(?:B|Bsp|T|Zt?|Hd?)\\.)|[ou](?=_[\u00C4U]\\.)|(?<!\\d )m(?=_[EW]\\.)|i\\. ?d(?=_R\\.)|i(?=_(?:[AOV]|Allg)\\.)|a(?=_D\\.)|p(?=_P\\.)|[nv](?=_Chr\\.))\\."
+                    .replace("_", "\\.[\\h\\n]"));
 
     /** Words that somebody is quoted with; each of their sentences alone would be the document's own. */
     private static final Pattern QUOTED = Pattern.compile(
@@ -131,7 +138,7 @@ final class InnerPoints {
                 found -> found.group().matches("z\\.B\\.|d\\.h\\.")
                         ? found.group()
                         : found.group().replace('.', '\u2024'));
-        kept = Abbreviations.keptWhole(kept);
+        kept = BEFORE_ITS_CAPITAL.replaced(Abbreviations.keptWhole(kept), found -> POINT);
         for (BeforeAPoint number : List.of(ORDINAL, COUNTED))
             if (number.isIn(kept) && Language.of(text) == Language.GERMAN) kept = number.replaced(kept, found -> POINT);
         return kept.equals(text) ? passage : passage.withText(kept);

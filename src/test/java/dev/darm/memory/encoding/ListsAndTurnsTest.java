@@ -298,6 +298,40 @@ class ListsAndTurnsTest {
                 .endsWith("Montags gesperrt.");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "z. B.",
+                "z.\u00A0B.",
+                "z.\u202FB.",
+                "z.\nB.",
+                "u. U.",
+                "i. d. R.",
+                "i.d. R.",
+                "z. Zt.",
+                "z. T.",
+                "m. E.",
+                "i. Allg.",
+                "d. h.",
+                "u. a."
+            })
+    void norDoesOneWithBlanksBeforeAnythingElse(String shortened) {
+        for (String rest :
+                List.of("nicht geheizt.", "40 Tage gesperrt.", "`tor.conf` wegen gesperrt.", "Montags gesperrt."))
+            assertThat(ReadClaims.texts("a.md", "Der Raum ist " + shortened + " " + rest + " Das Tor bleibt offen.\n"))
+                    .satisfiesExactly(
+                            first ->
+                                    assertThat(first).startsWith("Der Raum ist").endsWith(rest),
+                            second -> assertThat(second).isEqualTo("Das Tor bleibt offen."));
+    }
+
+    @Test
+    void butOneMayEndItsSentence() {
+        assertThat(ReadClaims.texts(
+                        "a.md", "Der Turm entstand 50 n. Chr. Das Seil misst 5 m. E. Holm hat es gekauft.\n"))
+                .hasSize(3);
+    }
+
     @Test
     void aCommandDeepInRestructuredTextIsLearnedAndWhatItPrintsIsNot() {
         assertThat(ReadClaims.texts("a.rst", """
