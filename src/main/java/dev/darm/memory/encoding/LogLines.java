@@ -25,13 +25,16 @@ final class LogLines {
 
     private static final int LONGEST = 4_000;
 
+    /** Editors and programs for mail break a line somewhere behind this column. */
+    private static final int FILLED = 56;
+
     private static final Pattern TAGGED = Pattern.compile("<(?:span|font|a|b|p|div|pre|code|tt|tr)[ >]");
     private static final Pattern WITHOUT_TIME = Pattern.compile(
             "(?!" + TAGGED + ")< ?[@+%&~]?(?<author>[\\p{L}_\\[][^<>\\s/=]{0,30})> (?!.*</\\k<author>>)");
 
-    /** Not "my-app" or "I/O". */
+    /** Somebody speaks of a person, or asks. Not "my-app" or "I/O". */
     private static final Pattern PERSONAL =
-            Pattern.compile("(?i)(?<= )(?:i|my|me|we|you|ich|du|je|yo)(?:['\u2019]\\p{L}{1,2})? \\p{L}");
+            Pattern.compile("(?i)(?<= )(?:i|my|me|we|you|ich|du|je|yo)(?:['\u2019]\\p{L}{1,2})? \\p{L}|\\p{L}\\?$");
 
     /** The chat of Zoom with blanks behind the name. The logs of programs look the same. */
     private static final Pattern PASTED = Pattern.compile(
@@ -110,10 +113,7 @@ final class LogLines {
             return written.stream()
                     .map(line -> PASTED.matcher(line).replaceFirst("${time}\t${author}:\t"))
                     .toList();
-        if (isTalk(written, WITHOUT_TIME))
-            return written.stream()
-                    .map(line -> isALineOf(WITHOUT_TIME, line) ? NO_TIME + line : line)
-                    .toList();
+        if (isTalk(written, WITHOUT_TIME)) return stamped(written);
         return bySpeakers(withoutAddresses(written.stream()
                 .map(line -> line.length() <= LONGEST && TAGGED.matcher(line).lookingAt()
                         ? MarkdownInline.plain(line + "\n").strip()
@@ -121,16 +121,32 @@ final class LogLines {
                 .toList()));
     }
 
+    /** Whether the messages without times that stand anywhere among {@code lines} are together a talk. */
+    static boolean holdATalk(List<String> lines) {
+        return isTalk(lines.stream().filter(LogLines::isWithoutTime).toList(), WITHOUT_TIME);
+    }
+
+    static boolean isWithoutTime(String line) {
+        return line.startsWith("<") && isALineOf(WITHOUT_TIME, line);
+    }
+
+    /** Lines that are known to be of a log without times, as those of one with times. */
+    static List<String> stamped(List<String> lines) {
+        return lines.stream()
+                .map(line -> isALineOf(WITHOUT_TIME, line) ? NO_TIME + line : line)
+                .toList();
+    }
+
     /** A message in that {@code form}, or who came and went. */
     private static boolean isALineOf(Pattern form, String line) {
         return line.length() <= LONGEST && form.matcher(line).lookingAt() || line.startsWith("*** ");
     }
 
-    /** Whether the first line and nearly all others have that {@code form}, their authors come again, and people speak of themselves. */
+    /** Whether the first line and nearly all others have that {@code form}, their authors come again, and people speak of themselves or ask. */
     private static boolean isTalk(List<String> written, Pattern form) {
         int first = BlockMarks.behindBlank(written, 0);
         if (first == written.size() || !isALineOf(form, written.get(first))) return false;
-        List<String> lines = written.stream().filter(line -> !line.isBlank()).toList();
+        List<String> lines = unwrapped(written, form);
         List<String> messages =
                 lines.stream().filter(line -> isALineOf(form, line)).toList();
         long authors = messages.stream()
@@ -143,7 +159,19 @@ final class LogLines {
                 && 5 * messages.size() >= 4 * lines.size()
                 && authors > 1
                 && 2 * authors <= messages.size()
-                && 5 * messages.stream().filter(PERSONAL.asPredicate()).count() >= messages.size();
+                && 8 * messages.stream().filter(PERSONAL.asPredicate()).count() >= messages.size();
+    }
+
+    /** The lines that are not blank, without those on which a message in that {@code form} goes on after it has filled a line. */
+    private static List<String> unwrapped(List<String> written, Pattern form) {
+        List<String> lines = new ArrayList<>();
+        boolean filled = false;
+        for (String line : written) {
+            boolean message = isALineOf(form, line);
+            if (message || !filled && !line.isBlank()) lines.add(line);
+            filled = (message || filled) && line.length() >= FILLED;
+        }
+        return lines;
     }
 
     /** Where nearly every message has a sign behind the address, that tells whether its author has logged in, and is no part of it. */

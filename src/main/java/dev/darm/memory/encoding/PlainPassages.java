@@ -79,6 +79,9 @@ final class PlainPassages {
     private final boolean restructured;
     private final boolean hasTerms;
 
+    /** Whether it quotes a chat without times, whose messages are then known however few stand together. */
+    private final boolean talks;
+
     /** Whether the text has lines that no editor broke: then the end of a line is the end of what it says. */
     private final boolean unwrapped;
 
@@ -100,6 +103,7 @@ final class PlainPassages {
         this.margin = manual && !restructured ? marginOfManual(lines) : hasTerms ? 0 : margin(lines);
         this.date = NoteDate.of(uri, lines).or(new NoteDate(stated, false));
         this.captions = Captions.of(manual ? List.of() : this.lines, at -> headingAt(at) > at);
+        this.talks = LogLines.holdATalk(lines);
         this.unwrapped = !hasTerms
                 && lines.stream()
                                 .filter(line -> line.length() > LONGEST_WRAPPED && isProse(line))
@@ -205,6 +209,7 @@ final class PlainPassages {
         String before = lines.get(at - 1).stripTrailing();
         String line = lines.get(at);
         return !Character.isLowerCase(line.charAt(0))
+                && !(talks && LogLines.isWithoutTime(before) && LogLines.isWithoutTime(line))
                 && indent(line) == 0
                 && BlockMarks.listMark(line) == 0
                 && (Assertion.closed(before) || before.length() > LONGEST_WRAPPED || BlockMarks.keyValue(before))
@@ -233,7 +238,7 @@ final class PlainPassages {
         Optional<RuledTable> ruled = RuledTable.at(lines, from);
         if (ruled.isPresent()) return table(from, ruled.get());
         int to = standsApart(from) ? end(behindBlank(lines, from + 1)) : end(from);
-        if (passages.addAll(chat(from, to))) return to;
+        if (passages.addAll(chat(from, to)) || chatBelowALine(from, to)) return to;
         int indent = indent(lines.get(from));
         List<DrawnTable.Row> columns = manual ? SpacedTable.rows(lines, from) : List.of();
         if (!columns.isEmpty()) return table(from, columns, columns.getLast().at() + 1);
@@ -389,11 +394,23 @@ final class PlainPassages {
         return code;
     }
 
-    /** The messages of the lines where they are a long chat that was pasted, else none. It may stand as code, and so may what it quotes. */
+    /** Reads the lines where they are a chat right below its day or its title. */
+    private boolean chatBelowALine(int from, int to) {
+        List<Passage> messages = chat(from + 1, to);
+        if (!messages.isEmpty()) add(lines.get(from).strip(), from);
+        return passages.addAll(messages);
+    }
+
+    /** The messages of the lines where they are a chat that was pasted, else none. A long one may stand as code, and so may what it quotes. */
     private List<Passage> chat(int from, int to) {
-        if (manual || to - from < ChatPassages.LONG_LOG) return List.of();
-        return ChatPassages.pasted(outdented(from, to))
-                .map(all -> all.stream().map(SecretsInCode.lineByLine()).toList())
+        if (manual || from >= to) return List.of();
+        boolean mayBeAnExample = indent(lines.get(from)) > 0 || leadsIn(BlockMarks.beforeBlank(lines, from) + 1);
+        boolean ofTheTalk = talks && LogLines.isWithoutTime(lines.get(from));
+        if (mayBeAnExample && !ofTheTalk && to - from < ChatPassages.LONG_LOG) return List.of();
+        Optional<List<String>> log = ofTheTalk
+                ? Optional.of(LogLines.stamped(lines.subList(from, to)))
+                : ChatPassages.pasted(outdented(from, to));
+        return log.map(all -> all.stream().map(SecretsInCode.lineByLine()).toList())
                 .map(all -> ChatPassages.within(
                         uri, all, from + 1, date.under(path(from)).day()))
                 .orElse(List.of());

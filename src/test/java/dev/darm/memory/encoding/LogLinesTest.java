@@ -126,6 +126,26 @@ class LogLinesTest {
     }
 
     @Test
+    void aLogInANoteMayBeWrappedAndStandRightBelowItsTitle() {
+        String turns = """
+                <ines> I have put the spare key of the boat house into the tin
+                behind the rain barrel
+                <olaf> we should oil the lock before the winter
+                """;
+
+        assertThat(ReadClaims.texts(
+                        "a.txt",
+                        "The club has two boats.\n\nFrom the channel\n" + turns.repeat(4)
+                                + "\nLater:\n\n<olaf> the oil is in the shed\n"))
+                .contains(
+                        "The club has two boats.",
+                        "ines: I have put the spare key of the boat house into the tin behind the rain barrel",
+                        "olaf: we should oil the lock before the winter",
+                        "olaf: the oil is in the shed")
+                .noneMatch(claim -> claim.contains("<"));
+    }
+
+    @Test
     void aLogWithoutTimesIsGivenNone() {
         String log = log("<%2$s> %3$s");
 
