@@ -152,6 +152,7 @@ final class Fit {
     private final Kinds kinds;
     private final List<Transfer> transfers;
     private final ContactDetails details;
+    private final Optional<Acronym> acronym;
     private final boolean negated;
     private final boolean yesOrNo;
     private final boolean definition;
@@ -178,6 +179,7 @@ final class Fit {
         this.question = question;
         this.kinds = Kinds.askedFor(question);
         this.details = new ContactDetails(question.text());
+        this.acronym = Acronym.askedBy(question.text());
         this.transfers = Transfer.askedBy(question.text());
         this.negated = negated(question.turns())
                 && negated(
@@ -396,7 +398,9 @@ final class Fit {
     double defined(Candidate candidate) {
         if (goesTheOtherWay(candidate.claim().text())) return -1;
         if (kinds.asksForAWay()) return does(candidate);
-        if (tellsTheDoing(candidate.claim().text())) return 1;
+        if (tellsTheDoing(candidate.claim().text())
+                || acronym.filter(one -> one.isSpeltOutIn(candidate.claim().text()))
+                        .isPresent()) return 1;
         return definition ? defines(candidate.claim().text()) : 0;
     }
 

@@ -90,6 +90,7 @@ final class Kinds {
     private static final Pattern NUMBER_ASKED = anyOf("""
             how (?:many|much|long|often|far|large|big|old|fast|high|deep|small|tall|wide|heavy|hot|cold)
             |(?:what|which)(?: \\w+)? (?:number|percentage|percent|proportion|fraction|amount|size|length|height|width|depth|temperature|population|port|version|rate|cost|price|score|age|distance|speed|limit|capacity)
+            |what (?:does|do|did|will|would) [^.?!]{1,120} cost(?=\\W*+$| (?:per|a|an|for|at|in|on|with|now|today|if|when|to)\\b)|was koste(?:t|n|te)|que co\u00FBte(?:nt)?|qu\u00E9 cuestan?
             |wie ?viele?|wie (?:lange?|oft|weit|gro\u00DF|hoch|tief|alt|schnell|teuer|schwer|breit|warm|kalt)|welche[rn]? (?:anzahl|anteil|prozentsatz|preis|gr\u00F6\u00DFe|temperatur)
             |combien|quel(?:le)? (?:nombre|pourcentage|\u00E2ge|taille|prix|longueur|hauteur)
             |cu\u00E1nt[oa]s?|qu\u00E9 (?:n\u00FAmero|porcentaje|cantidad|edad|tama\u00F1o|precio)""");

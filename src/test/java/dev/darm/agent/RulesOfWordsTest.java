@@ -41,6 +41,18 @@ class RulesOfWordsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+                    What does the relay for the pump cost? | The pump needs the relay KX40.  | MISSING
+                    What does the relay for the pump cost? | The relay is 4.50 euros.        | THERE
+                    Was kostet das Relais?                 | Das Relais liegt im Schuppen.   | MISSING
+                    What does the cost include?            | The cost includes the cleaning. | ANY
+                    What does the entry cost cover?        | It covers the cleaning.         | ANY
+                    """)
+    void whatAThingCostsIsANumber(String asked, String claim, Kinds.Finding finding) {
+        assertThat(Fit.of(Question.of(asked)).kind(claim)).isEqualTo(finding);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
                     Does Ivo prefer tabs or spaces?     | Ivo prefers tabs for indentation. | Ivo prefers spaces for indentation. | also
                     Does Ivo prefer light or dark mode? | Ivo prefers dark mode.            | Ivo prefers light mode.             | also
                     Does the shop use Lark or Wren?     | The shop uses Lark.               | The shop now uses Wren.             | instead
