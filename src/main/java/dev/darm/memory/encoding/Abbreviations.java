@@ -12,13 +12,13 @@ final class Abbreviations {
 
     /** Those that hardly ever end a sentence, where one would be cut: before a capital or a number. */
     private static final BeforeAPoint WITHIN = BeforeAPoint.of(13, START + """
-            (?:mtl|jährl|wöchentl|tägl|[Ll]t|[Gg]em|abzgl|zuzügl|einschl|ausschl|entspr|voraussichtl|gesetzl|schriftl|stellv|[Ss]tv|ordentl|Hrn?|Fam|Dipl|Ing|Hbf\
+            (?:mtl|jährl|wöchentl|tägl|[Ll]t|[Gg]em|abzgl|zuzügl|einschl|ausschl|entspr|voraussichtl|gesetzl|schriftl|stellv|[Ss]tv|ordentl|allg|dt|Dres|Hrn?|Fam|Dipl|Ing|Hbf\
             |Mmes?|Mlle|MM|[Aa]pprox|[Ee]nv|[Bb]d|[Aa]v|[Aa]prox|Sra?s?|Srta|Sres|Dra|Dña|Avda|Ud|Uds|Lic|Excm[oa]|Ilm[oa]\
-            |i\\. ?H\\. ?v|i\\. ?S\\. ?[dv]|i\\. ?V\\. ?m|i\\. ?A|p\\. ?e[xj]|c\\.-à-d|EE(?=\\. UU))\\.(?= [\\p{Lu}\\d(„«])""");
+            |i\\. ?H\\. ?v|i\\. ?S\\. ?[dv]|i\\. ?V\\. ?m|i\\. ?A|p\\. ?e[xj]|c\\.-à-d|EE(?=\\. UU))\\.(?= [\\p{Lu}\\d(„«"])""");
 
     /** Those that are words too, or end a sentence as units and days do. */
     private static final BeforeAPoint BEFORE_A_NUMBER = BeforeAPoint.of(5, START + """
-            (?:(?<!\\d )(?:min|Min|Max|S)|spät|früh|Mo|Di|Mi|Do|Fr|Sa|So|Pkt|Anl|Tab|[Aa]rts?|al|pp?|págs?|núm|nro|máx|mín|tél|Tél|cap|vol|[Ff]ig)\\.(?= \\d)""");
+            (?:(?<!\\d )(?:min|Min|Max|S)|(?<=Abs[.\u2024] \\d{1,2} )S|spät|früh|Mo|Di|Mi|Do|Fr|Sa|So|Pkt|Anl|Tab|[Aa]rts?|al|pp?|págs?|núm|nro|máx|mín|tél|Tél|cap|vol|[Ff]ig)\\.(?= \\d)""");
 
     /** The first point of a legal form; the second may end the sentence. */
     private static final BeforeAPoint LEGAL_FORM = BeforeAPoint.of(2, START + "e\\.(?= [VGK]\\.)");

@@ -53,7 +53,7 @@ final class InnerPoints {
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final BeforeAPoint COUNTED = BeforeAPoint.of(
             6,
-            "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
+            "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stellvertreter(?:in)?|Beisitzer(?:in)?|Tag|Woche|Monat|Mannschaft|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
 
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final BeforeAPoint OF_SEVERAL_WORDS = BeforeAPoint.of(
@@ -64,12 +64,13 @@ final class InnerPoints {
     /** The point within such an abbreviation that stands before a capital, whatever follows the whole: "u. U. nicht", "50 n. Chr.". */
     private static final BeforeAPoint BEFORE_ITS_CAPITAL = BeforeAPoint.of(
             5,
-            "(?<![\\p{L}.])(z(?=_(?:B|Bsp|T|Zt?|Hd?)\\.)|[ou](?=_[\u00C4U]\\.)|(?<!\\d )m(?=_[EW]\\.)|i\\. ?d(?=_R\\.)|i(?=_(?:[AOV]|Allg)\\.)|a(?=_D\\.)|p(?=_P\\.)|[nv](?=_Chr\\.))\\."
+            "(?<![\\p{L}.])(z(?=_(?:B|Bsp|T|Zt?|Hd?)\\.)|[ou](?=_[\u00C4U]\\.)|(?<!\\d )m(?=_[EW]\\.)|i\\. ?d(?=_R\\.)|i(?=_(?:[AOV]|Allg)\\.)|a(?=_D\\.)|p(?=_P\\.)|[nv](?=_Chr\\.)|v(?=_H\\.))\\."
                     .replace("_", "\\.[\\h\\n]"));
 
     /** Words that somebody is quoted with; each of their sentences alone would be the document's own. */
     private static final Pattern QUOTED = Pattern.compile(
-            "(?<=\\p{L}[:,] )(?:\"\\p{Lu}[^\"\\n]{1,400}[.!?]\"|[\u201C\u201E]\\p{Lu}[^\u201C\u201D\\n]{1,400}[.!?][\u201D\u201C])");
+            "(?<=\\p{L}[:,] )(?:\"\\p{Lu}[^\"\\n]{1,400}[.!?]\"|[\u201C\u201E]\\p{Lu}[^\u201C\u201D\\n]{1,400}[.!?][\u201D\u201C])"
+                    + "|\u00AB\\h?\\p{Lu}[^\u00AB\u00BB\\n]{1,400}\u00BB");
 
     /** A word or two that begin an item would be no claim, and what follows needs them: "Chainsaw. Not for beginners." */
     private static final Pattern OPENING =

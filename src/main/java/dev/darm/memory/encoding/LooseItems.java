@@ -43,7 +43,7 @@ final class LooseItems {
     private static final Pattern STEP = Pattern.compile("\\d{1,2}[.)] .{3,200}[\\p{L}\\p{N})`]\\.?\\s*+");
 
     private static final Pattern BREAKS_OFF =
-            Pattern.compile("\\S \\S++ (?:by|of|to|with|for|upon|through|if|are|is|be|includes?|must|shall"
+            Pattern.compile("\\S \\S++ (?:\\S*\\p{L},|by|of|to|with|for|upon|through|if|are|is|be|includes?|must|shall"
                     + "|durch|bei|\u00FCber|f\u00FCr|von|wenn|sind|ist|par|de|sont|si|por)\\s*+$");
 
     private LooseItems() {}
@@ -90,10 +90,8 @@ final class LooseItems {
             boolean code = !fence.isEmpty();
             fence = BlockMarks.fenceBehind(line, fence);
             if (code || line.isBlank() || line.length() > LONGEST_LINE) continue;
-            if (isOpenBeforeItems(lines, at)) {
-                line = line.stripTrailing() + ":";
-                lines.set(at, line);
-            }
+            leadItemsIn(lines, at);
+            line = lines.get(at);
             if (BlockMarks.listMark(line) > 0) lettered(lines, at + 1);
             else if (line.stripTrailing().endsWith(":")) address(lines, BlockMarks.behindBlank(lines, at + 1));
             if (STEP.matcher(line).matches()) command(lines, at);
@@ -105,7 +103,13 @@ final class LooseItems {
         }
     }
 
-    /** Whether the sentence on the line {@code at} breaks off, and the list below goes on with it: statutes set no colon behind "Membership ends by". */
+    /** Ends the line {@code at} with a colon where it is {@linkplain #isOpenBeforeItems open}. */
+    static void leadItemsIn(List<String> lines, int at) {
+        if (lines.get(at).length() <= LONGEST_LINE && isOpenBeforeItems(lines, at))
+            lines.set(at, Texts.withoutClosing(lines.get(at), ", \t") + ":");
+    }
+
+    /** Whether the sentence on the line {@code at} breaks off, and the list below goes on with it: statutes set no colon behind "Membership ends by", and a comma behind "Es ist verboten". */
     private static boolean isOpenBeforeItems(List<String> lines, int at) {
         String line = lines.get(at);
         int next = BlockMarks.behindBlank(lines, at + 1);

@@ -13,6 +13,7 @@ final class MarkdownMends {
         HelpText.fence(lines, from);
         CaptionsBelow.lift(lines, from);
         IndentedNotes.mark(lines, from);
+        LetteredItems.mark(lines, from);
         CrampedItems.part(lines, from);
         CrampedItems.nest(lines, from);
         ShellSessions.mend(lines, from);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Markdown (the CommonMark blocks that documents use, and GitHub's tables) into passages: a paragraph, a list, a table or a
@@ -296,6 +297,7 @@ final class MarkdownPassages {
         for (int i = 0; i < below.length; i++) below[i] = named(items.get(i), endOf(i, items, end));
         if (text.length() <= SHORT_LIST_CHARS
                 && !hasHeadings(at, end)
+                && IntStream.range(0, below.length).noneMatch(i -> isAClause(items.get(i), endOf(i, items, end)))
                 && Arrays.stream(below).allMatch(one -> one == 0)) {
             if (leadIn.isEmpty()) add(text, at);
             else if (caption.isEmpty() && LeadIns.areSentences(text) && !MixedList.is(text)) besideLeadIn(text, at);
@@ -305,10 +307,26 @@ final class MarkdownPassages {
         leadInAsCaption();
         for (int i = 0; i < items.size(); i++) {
             int itemEnd = endOf(i, items, end);
-            if (below[i] > 0) below(items.get(i), below[i], itemEnd);
+            if (isAClause(items.get(i), itemEnd)) clause(items.get(i), itemEnd);
+            else if (below[i] > 0) below(items.get(i), below[i], itemEnd);
             else item(items.get(i), itemEnd);
         }
         return end;
+    }
+
+    private boolean isAClause(int from, int to) {
+        return leadIn.isEmpty()
+                && caption.isEmpty()
+                && depth < DEEPEST
+                && Statutes.leadsItemsIn(lines.subList(from, to));
+    }
+
+    /** Reads an item as a paragraph with a list behind it. */
+    private void clause(int from, int to) {
+        int mark = BlockMarks.listMark(lines.get(from));
+        lines.set(from, lines.get(from).substring(mark));
+        outdent(from + 1, to, mark);
+        read(inner(to, above), from, to);
     }
 
     private boolean hasHeadings(int from, int to) {

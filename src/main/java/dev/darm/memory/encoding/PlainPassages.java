@@ -98,6 +98,9 @@ final class PlainPassages {
                 hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
         this.title = hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, this.lines);
         if (!manual) IndentedSections.ofText(this.lines, restructured, sections);
+        if (!manual) LetteredItems.mark(this.lines, 0);
+        for (int at = 0; !hasTerms && at < this.lines.size(); at++)
+            if (!this.lines.get(at).isBlank()) LooseItems.leadItemsIn(this.lines, at);
         if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
         this.margin = manual && !restructured ? marginOfManual(lines) : hasTerms ? 0 : margin(lines);

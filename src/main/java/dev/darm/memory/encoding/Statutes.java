@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The sections of statutes and contracts in plain text: "§ 5 Membership" is a heading, and a "(2)" on a line of its own belongs to the paragraph below it. */
+/** The sections of statutes and contracts: in plain text "§ 5 Membership" is a heading, and a "(2)" on a line of its own belongs to the paragraph below it. */
 final class Statutes {
 
     private static final Pattern SECTION = Pattern.compile(
             "(?:\u00A7|Art\\.|Artikel|Article|Art\u00EDculo)[ \u00A0]?\\d{1,3}+[a-z]?+[.:]? ++(?:[-\u2013] )?(\\p{Lu}[^=]{1,78}[\\p{L})])");
 
     private static final Pattern NUMBER = Pattern.compile("\\(\\d{1,2}\\)");
+
+    private static final Pattern OPEN_ITEM = Pattern.compile("[,;](?: (?:and|or|und|oder|et|ou|y|o))?\\s*+$");
 
     private Statutes() {}
 
@@ -42,6 +44,18 @@ final class Statutes {
             if (!line.isBlank()) before = line;
         }
         return marked;
+    }
+
+    /**
+     * Whether the lines of an {@code item} are a clause whose last sentence the items below it go on with: "2. … The record must have:". Such a clause is too long
+     * to head them.
+     */
+    static boolean leadsItemsIn(List<String> item) {
+        int child = 1;
+        while (child < item.size() && BlockMarks.listMark(item.get(child)) == 0) child++;
+        if (child == item.size() || !OPEN_ITEM.matcher(item.get(child)).find()) return false;
+        String clause = String.join(" ", item.subList(0, child)).strip();
+        return clause.length() > Place.LONGEST_PART && clause.endsWith(":") && !clause.contains("```");
     }
 
     /** The first line of a paragraph may begin so too; and one right before the next, or behind a colon, is an item. */

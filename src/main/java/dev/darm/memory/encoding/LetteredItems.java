@@ -1,0 +1,78 @@
+package dev.darm.memory.encoding;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Lists that count by letters or Roman numerals, as statutes do: "a)", "(b)", "iii.". Taken for prose, their items would lose the "Members must not:" before them. */
+final class LetteredItems {
+
+    private static final Pattern ITEM = Pattern.compile(
+            "(?<indent> {0,3}+)(?<open>\\(?)(?<count>[a-z]|[ivx]{2,5})(?<close>[.)])[ \\t]{1,4}+(?=\\S)(?!\\p{L}{1,2}\\.)");
+
+    private static final List<String> LETTERS =
+            IntStream.rangeClosed('a', 'z').mapToObj(Character::toString).toList();
+    private static final List<String> NUMERALS =
+            List.of("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx".split(" "));
+
+    /** Of one item, with the blank ones behind it. */
+    private static final int MOST_LINES = 30;
+
+    private LetteredItems() {}
+
+    /** Gives each such list of two or more items among {@code lines}, from the index {@code from} on, the marks of a plain one. */
+    static void mark(List<String> lines, int from) {
+        String fence = "";
+        for (int at = from; at < lines.size(); at++) {
+            fence = BlockMarks.fenceBehind(lines.get(at), fence);
+            if (!fence.isEmpty()) continue;
+            List<Integer> items = items(lines, at);
+            if (items.size() < 2
+                    || at > from && goesOnWithASentence(lines.get(at - 1))
+                    || runsIntoProse(lines, items.getLast())) continue;
+            for (int item : items) lines.set(item, ITEM.matcher(lines.get(item)).replaceFirst("${indent}- "));
+        }
+    }
+
+    /** A line may happen to begin with the "(a)" of a sentence that was wrapped. */
+    private static boolean goesOnWithASentence(String before) {
+        return !before.isBlank()
+                && Character.isLetter(before.charAt(before.length() - 1))
+                && BlockMarks.heading(before).isEmpty()
+                && BlockMarks.listMark(before) == 0;
+    }
+
+    /** Whether the next clause stands right below the {@code last} item, of which it would become a part. */
+    private static boolean runsIntoProse(List<String> lines, int last) {
+        if (last + 1 == lines.size()) return false;
+        String next = lines.get(last + 1);
+        return !next.isBlank()
+                && Assertion.closed(lines.get(last).strip())
+                && BlockMarks.indent(next) <= BlockMarks.indent(lines.get(last))
+                && BlockMarks.listMark(next) == 0
+                && BlockMarks.heading(next).isEmpty();
+    }
+
+    /** The indexes of the items of the list that begins at {@code first}. */
+    private static List<Integer> items(List<String> lines, int first) {
+        Matcher item = ITEM.matcher(lines.get(first));
+        if (!item.lookingAt()) return List.of();
+        List<String> counts = item.group("count").equals("i") ? NUMERALS : LETTERS;
+        if (!counts.getFirst().equals(item.group("count"))) return List.of();
+        List<Integer> items = new ArrayList<>(List.of(first));
+        for (int at = first + 1;
+                at < lines.size() && at - items.getLast() <= MOST_LINES && items.size() < counts.size();
+                at++) {
+            String line = lines.get(at);
+            String mark = item.group("indent") + item.group("open") + counts.get(items.size()) + item.group("close");
+            if (line.startsWith(mark) && ITEM.matcher(line).lookingAt()) items.add(at);
+            else if (BlockMarks.heading(line).isPresent()
+                    || BlockMarks.fence(line).isPresent()
+                    || !line.isBlank() && lines.get(at - 1).isBlank() && BlockMarks.indent(line) <= item.end("indent"))
+                break;
+        }
+        return items;
+    }
+}
