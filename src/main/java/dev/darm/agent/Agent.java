@@ -510,7 +510,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         .toList()
                 : List.of();
         double disagreement =
-                extracted.outcome() instanceof Extraction.Supported supported ? supported.disagreement() : 0;
+                extracted.outcome() instanceof Extraction.Supported supported ? supported.tellingDisagreement() : 0;
         finish(inquiry, Gated.of(answer.reachedBy(steps), claims, disagreement));
     }
 

@@ -55,6 +55,9 @@ public final class Extraction {
     /** How likely the reranker must find a claim that has no word of the question. Chosen by questions in other words and on a household's papers. */
     private static final double LEAST_LIKELY = 0.2;
 
+    /** From this support on an answer is wrong no more often when its judges disagree. Chosen by the table in {@code docs/performance.md}. */
+    static final double BEYOND_DOUBT = 0.9;
+
     private Extraction() {}
 
     /** An answer or an abstention. */
@@ -81,6 +84,11 @@ public final class Extraction {
             List<Dissent> otherwise,
             double disagreement)
             implements Outcome {
+
+        /** That of the judges, where it tells something: none where all that was read makes the answer sure. */
+        double tellingDisagreement() {
+            return support < BEYOND_DOUBT ? disagreement : 0;
+        }
 
         /** The same with {@code other} as the first of what is true beside it. */
         Supported beside(Candidate other) {

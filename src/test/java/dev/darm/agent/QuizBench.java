@@ -134,6 +134,18 @@ final class QuizBench {
                         said.size(),
                         share(said, said.stream().filter(one -> !one.right).toList()));
             }
+            for (boolean sure : new boolean[] {false, true}) {
+                List<Result> said = all.stream()
+                        .filter(one -> one.answers >= USUAL_CAUTION && one.disagreement >= 0.25)
+                        .filter(one -> (one.answers >= Extraction.BEYOND_DOUBT) == sure)
+                        .toList();
+                System.out.printf(
+                        "  by 0.25 or more, with a support %s %.1f: %d, of which wrong %d%n",
+                        sure ? "from" : "below",
+                        Extraction.BEYOND_DOUBT,
+                        said.size(),
+                        said.stream().filter(one -> !one.right).count());
+            }
             System.out.println(
                     "caution | right | wrong | no answer in memory, answered | not sure: shown, one of three right | no answer in memory, shown");
             for (double caution : new double[] {0.4, 0.5, 0.6, 0.7, 0.8, 0.9}) {

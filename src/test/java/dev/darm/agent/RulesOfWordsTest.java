@@ -40,6 +40,15 @@ class RulesOfWordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0.8, 0.3", "0.97, 0"})
+    void judgesWhoDisagreeCastNoDoubtOnWhatAllThatWasReadMakesSure(double support, double telling) {
+        Candidate claim = Corpus.candidate(Tier.LTM, "", "The pump is red.", new SourceRef("a.md", 1, Hash.ZERO));
+        var found = new Extraction.Supported(claim, support, support, Optional.empty(), List.of(), List.of(), 0.3);
+
+        assertThat(found.tellingDisagreement()).isEqualTo(telling);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     What does the relay for the pump cost? | The pump needs the relay KX40.  | MISSING
                     What does the relay for the pump cost? | The relay is 4.50 euros.        | THERE
