@@ -1,6 +1,5 @@
 package dev.darm.node;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,22 +19,10 @@ final class Cover {
     /** Two nodes that do not hear each other, whichever of them said so. */
     record Broken<N>(N one, N other) {}
 
-    /**
-     * Some of {@code candidates} such that every broken link between two candidates has an end among them, and with them
-     * every candidate that has no broken link to another one.
-     */
-    static <N> Set<N> of(Collection<N> candidates, Collection<Broken<N>> links, Comparator<N> order) {
-        Set<N> known = new TreeSet<>(order);
-        known.addAll(candidates);
-        List<Broken<N>> left = links.stream()
-                .filter(link -> known.contains(link.one()) && known.contains(link.other()))
-                .toList();
+    /** Nodes such that each of {@code links} has an end among them. */
+    static <N> Set<N> of(List<Broken<N>> links, Comparator<N> order) {
+        List<Broken<N>> left = links;
         Set<N> chosen = new TreeSet<>(order);
-        chosen.addAll(known);
-        left.forEach(link -> {
-            chosen.remove(link.one());
-            chosen.remove(link.other());
-        });
         while (!left.isEmpty()) {
             N next = most(left, order);
             chosen.add(next);

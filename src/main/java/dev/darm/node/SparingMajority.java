@@ -5,10 +5,10 @@ import akka.cluster.Reachability;
 import akka.cluster.UniqueAddress;
 import akka.cluster.sbr.DowningStrategy;
 import akka.cluster.sbr.KeepMajority;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -17,7 +17,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * until no broken link is left ({@link Cover}); Akka downs every node at an end of a broken link. With one broken link in a
  * cluster of four, that is one node instead of two, and the chain keeps its quorum.
  *
- * <p>Never downs a node that Akka would not, and always one when Akka would down some. Where broken links are such that
+ * <p>Never downs a node that Akka would not, and spares none that a member who stays does not hear. Where broken links are such that
  * Akka gives up and downs all nodes, the same few go. See {@code docs/decisions/0016-broken-links.md}.
  */
 final class SparingMajority extends DowningStrategy {
@@ -80,10 +80,7 @@ final class SparingMajority extends DowningStrategy {
     public scala.collection.immutable.Set<UniqueAddress> nodesToDown(Decision decision) {
         if (!decision.isIndirectlyConnected()) return akka.nodesToDown(decision);
         Set<UniqueAddress> indirect = CollectionConverters.asJava(akka.indirectlyConnected());
-        List<Cover.Broken<UniqueAddress>> links = new ArrayList<>();
-        CollectionConverters.asJava(akka.reachability().records())
-                .forEach(record -> links.add(new Cover.Broken<>(record.observer(), record.subject())));
-        Set<UniqueAddress> leaving = Cover.of(indirect, links, UniqueAddress::compare);
+        Set<UniqueAddress> leaving = leavingOf(indirect);
         try {
             Set<UniqueAddress> spared = new HashSet<>(indirect);
             spared.removeAll(leaving);
@@ -92,5 +89,31 @@ final class SparingMajority extends DowningStrategy {
             // Akka finds more broken links beyond these; they are decided on when these nodes are gone
             return CollectionConverters.asScala(leaving).toSet();
         }
+    }
+
+    /** Few of the {@code indirect}ly connected members, without whom nobody misses any of the others. */
+    private Set<UniqueAddress> leavingOf(Set<UniqueAddress> indirect) {
+        Set<UniqueAddress> staying = CollectionConverters.asJava(akka.members(true, false)).stream()
+                .map(Member::uniqueAddress)
+                .collect(Collectors.toSet());
+        // the links of who is down go with it
+        List<Reachability.Record> broken = CollectionConverters.asJava(
+                        akka.reachability().records())
+                .stream()
+                .filter(link -> staying.contains(link.observer()) && staying.contains(link.subject()))
+                .filter(link -> indirect.contains(link.subject()))
+                .toList();
+        // of these links Akka downs one end only, so there is no choice
+        Set<UniqueAddress> leaving = broken.stream()
+                .filter(link -> !indirect.contains(link.observer()))
+                .map(Reachability.Record::subject)
+                .collect(Collectors.toCollection(HashSet::new));
+        leaving.addAll(Cover.of(
+                broken.stream()
+                        .filter(link -> !leaving.contains(link.observer()) && !leaving.contains(link.subject()))
+                        .map(link -> new Cover.Broken<>(link.observer(), link.subject()))
+                        .toList(),
+                UniqueAddress::compare));
+        return leaving;
     }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Looks for a second cluster of the deployment: now and then asks the listed nodes that are not members where they are. When
+ * Looks for a second cluster of the deployment: now and then asks the listed nodes that are not reachable members where they are. When
  * this cluster gives way to another one ({@link Split}), twice in a row, the node stops with {@link ExitCode#TRY_AGAIN};
  * started again, it joins that one.
  *
@@ -31,6 +31,7 @@ import java.util.TreeMap;
  * others. Then nobody but this node takes it for a member, for ever, since it hears their heartbeats. So while it waits to
  * be up it asks the listed nodes whether it stands among the members that they see; when it does not, three times in a row,
  * it stops in the same way and joins anew. So it does after some minutes in any case: two that are left over like this know each other.
+ * A node that is up stops so when a quorum has left it out, whatever it takes for its own cluster: the news of its removal may have been lost.
  *
  * <p>Two copies of a node that start together both get in. The younger member then stops with {@link ExitCode#CONFIG}.
  */
@@ -92,7 +93,7 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
     private Behavior<Command> onCheck() {
         MemberStatus status = cluster.selfMember().status();
         boolean waits = status.equals(MemberStatus.joining()) || status.equals(MemberStatus.weaklyUp());
-        unknown = waits ? unknownFor(unknown) : 0;
+        unknown = waits ? unknownFor(unknown) : isLeftOut() ? unknown + 1 : 0;
         givingWay = status.equals(MemberStatus.up()) ? givingWayFor(givingWay) : 0;
         heard.clear();
         waited = waits ? waited.plus(config.node().splitCheckInterval()) : Duration.ZERO;
@@ -101,12 +102,15 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
             stop(new StopReason.RunsTwice(
                     config.node().name(), namesake.get().address().hostPort()));
         else if (unknown == PATIENCE)
-            stop(new StopReason.NotKnown("no other member knows this node, for the one that took it in was downed"));
+            stop(new StopReason.NotKnown(
+                    waits
+                            ? "no other member knows this node, for the one that took it in was downed"
+                            : "a quorum of the validators has gone on without this node"));
         else if (waited.compareTo(LONGEST_JOINING) > 0)
             stop(new StopReason.NotKnown("the cluster that took this node in has not made it a member within "
                     + LONGEST_JOINING.toMinutes() + " min"));
         else if (waits) ask(Set.of(config.node().name()));
-        else if (status.equals(MemberStatus.up()) && givingWay < CERTAIN) ask(members());
+        else if (status.equals(MemberStatus.up()) && givingWay < CERTAIN) ask(reachableMembers());
         return this;
     }
 
@@ -132,6 +136,13 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
                 .toList();
         if (seen.isEmpty()) return before;
         return seen.stream().anyMatch(members -> members.contains(config.node().name())) ? 0 : before + 1;
+    }
+
+    /** Whether validators with a quorum say that they are in a cluster of which this node is no member. */
+    private boolean isLeftOut() {
+        return Split.sides(heard.values()).stream()
+                .anyMatch(side -> side.power() >= notary.seats().quorumPower()
+                        && !side.members().contains(config.node().name()));
     }
 
     /** How often in a row this cluster was one that gives way; stops the node when that is certain. */
@@ -162,9 +173,11 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
         CoordinatedShutdown.get(getContext().getSystem()).run(reason);
     }
 
-    private Set<String> members() {
-        Set<String> present = new HashSet<>();
-        for (Member member : cluster.state().getMembers()) present.add(Peers.nameOf(member));
+    private Set<String> reachableMembers() {
+        CurrentClusterState state = cluster.state();
+        Set<Member> unreachable = state.getUnreachable();
+        Set<String> present = new HashSet<>(Set.of(config.node().name()));
+        for (Member member : state.getMembers()) if (!unreachable.contains(member)) present.add(Peers.nameOf(member));
         return present;
     }
 

@@ -41,11 +41,18 @@ class SparingMajorityTest {
 
     /** What {@code strategy} downs on node {@code self} of {@code count}, when {@code from[i]} does not hear {@code to[i]}. */
     private static Set<Integer> downed(DowningStrategy strategy, int count, List<int[]> broken, Set<Integer> seenBy) {
+        return downed(strategy, count, broken, seenBy, Set.of());
+    }
+
+    /** The same where some members are {@code down} already. */
+    private static Set<Integer> downed(
+            DowningStrategy strategy, int count, List<int[]> broken, Set<Integer> seenBy, Set<Integer> down) {
         for (int i = 1; i <= count; i++) strategy.add(member(i));
         Reachability reachability = Reachability.empty();
         for (int[] link : broken) reachability = reachability.unreachable(node(link[0]), node(link[1]));
         strategy.setReachability(reachability);
         for (int[] link : broken) strategy.addUnreachable(member(link[1]));
+        for (int i : down) strategy.add(member(i).copy(MemberStatus.down()));
         strategy.setSeenBy(CollectionConverters.asScala(
                         seenBy.stream().map(i -> node(i).address()).toList())
                 .toSet());
@@ -102,6 +109,39 @@ class SparingMajorityTest {
         Set<Integer> seenBy = Set.of(1, 2, 3, 4);
         assertThat(akka(5, broken, seenBy)).containsExactly(2, 3, 5);
         assertThat(sparing(5, broken, seenBy)).containsExactly(3, 5);
+    }
+
+    @Test
+    void whoIsNotHeardIsNotSparedForItsLinksToThoseWhoAreDown() {
+        List<int[]> broken = List.of(new int[] {2, 3}, new int[] {3, 2}, new int[] {1, 2}, new int[] {1, 3});
+
+        assertThat(downed(new SparingMajority("default", NO_ROLE, node(1)), 3, broken, Set.of(1), Set.of(3)))
+                .containsExactly(2);
+    }
+
+    @Test
+    void nobodyLeavesForALinkToWhoIsDown() {
+        List<int[]> broken = List.of(new int[] {2, 3}, new int[] {3, 2});
+
+        assertThat(downed(new SparingMajority("default", NO_ROLE, node(1)), 4, broken, Set.of(1, 4), Set.of(2)))
+                .isEmpty();
+    }
+
+    @Property(tries = 1000)
+    void whileTwoWhoStayHaveABrokenLinkSomebodyIsDowned(
+            @ForAll long seed, @ForAll @IntRange(min = 2, max = 7) int count) {
+        Random random = new Random(seed);
+        List<int[]> broken = new ArrayList<>();
+        Set<Integer> down = new HashSet<>();
+        for (int one = 1; one <= count; one++) {
+            if (one > 1 && random.nextInt(3) == 0) down.add(one);
+            for (int other = 1; other <= count; other++)
+                if (one != other && random.nextInt(3) == 0) broken.add(new int[] {one, other});
+        }
+
+        if (broken.stream().anyMatch(link -> !down.contains(link[0]) && !down.contains(link[1])))
+            assertThat(downed(new SparingMajority("default", NO_ROLE, node(1)), count, broken, Set.of(1), down))
+                    .isNotEmpty();
     }
 
     @Property(tries = 1000)
