@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds out what time it is, from what the nodes of a cluster read: each its machine's clock, and the {@link SteadyClock} that
@@ -17,7 +18,8 @@ import java.util.Optional;
  * believed after {@link #PATIENCE}, or a hundredth of the difference where that is longer.
  *
  * <p>All this counts the nodes that answer. But it takes more than half of the deployment to set a node back behind what it knows to have happened: two machines
- * that lost their power together are behind alike, and may be the first that it meets.
+ * that lost their power together are behind alike, and may be the first that it meets. So it does to take a node ahead of a time that
+ * most of the deployment have gone by.
  */
 public final class Clocks {
 
@@ -34,6 +36,9 @@ public final class Clocks {
     private final int nodes;
     private Deadline patience = Deadline.NEVER;
     private boolean patient;
+
+    /** Whether more than half of the deployment have gone by one time with this node. */
+    private boolean confirmed;
 
     /** @param nodes how many the deployment has */
     public Clocks(int nodes) {
@@ -60,6 +65,9 @@ public final class Clocks {
                         readings.stream().map(Reading::steady).toList(), furthestBack)
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
         patient = false;
+        if (isLedAheadByFew(readings, steady.or(() -> machine))) return Optional.empty();
+        confirmed |= middle(readings.stream().map(Reading::steady).toList(), nodes / 2 + 1)
+                .isPresent();
         if (machine.isEmpty() || steady.isEmpty()) return steady.or(() -> machine);
         Duration jump = machine.get().minus(steady.get()).abs();
         if (!SteadyClock.isJump(jump)) {
@@ -72,6 +80,17 @@ public final class Clocks {
         }
         patient = !patience.isOver(elapsed);
         return patient ? steady : machine;
+    }
+
+    /** Whether {@code offset} would take this node far ahead of a confirmed time that its machine still reads, on the word of no more than half of the deployment. */
+    private boolean isLedAheadByFew(Collection<Reading> readings, Optional<Duration> offset) {
+        if (!confirmed || offset.isEmpty() || offset.get().compareTo(SteadyClock.HARMLESS) <= 0) return false;
+        Predicate<Duration> agrees = other -> !SteadyClock.isJump(other.minus(offset.get()));
+        return readings.stream().anyMatch(one -> one.steady().isZero() && !SteadyClock.isJump(one.machine()))
+                && readings.stream()
+                                .filter(one -> agrees.test(one.steady()) || agrees.test(one.machine()))
+                                .count()
+                        <= nodes / 2;
     }
 
     /** Whether, when it judged last, most machines read another time than the nodes go by, and that was not believed yet. */

@@ -63,6 +63,21 @@ class ClocksTest {
     }
 
     @Test
+    void itTakesMostOfTheDeploymentToLeadANodeAheadOfATimeThatMostWentBy() {
+        Reading ahead = new Reading(YEAR, YEAR);
+        assertThat(after(Duration.ZERO, RIGHT, ahead, ahead))
+                .as("after a start")
+                .contains(YEAR);
+        after(Duration.ZERO, RIGHT, RIGHT, RIGHT);
+
+        assertThat(after(Duration.ZERO, RIGHT, ahead, ahead)).isEmpty();
+        assertThat(after(Duration.ZERO, new Reading(YEAR, Duration.ZERO), ahead, ahead))
+                .as("its machine stood still")
+                .contains(YEAR);
+        assertThat(after(Duration.ZERO, RIGHT, ahead, ahead, ahead)).contains(YEAR);
+    }
+
+    @Test
     void halfOfTheNodesIsNoMajority() {
         Reading other = new Reading(YEAR, YEAR);
 
