@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -77,6 +78,13 @@ class IngestCommandTest {
                 .contains("1 new or changed")
                 .contains("read in part")
                 .contains("line 2 is left out: not JSON");
+    }
+
+    @Test
+    void aFileOfAnOldOfficeIsToBeSavedAnew() throws IOException {
+        CannedNode.Ran ran = ingest("a.doc", HexFormat.of().parseHex("d0cf11e0a1b11ae10000"), "");
+
+        assertThat(ran.out()).contains("a.doc: it is of an Office older than 2007");
     }
 
     @Test

@@ -175,6 +175,9 @@ public final class FileReading implements AutoCloseable {
 
     private static String text(byte[] bytes, int mostBytes) throws CharacterCodingException, NotConverted {
         if (utf16(bytes)) throw new CharacterCodingException();
+        if (ZipFolder.isOfOldOffice(bytes))
+            throw new NotConverted(
+                    "it is of an Office older than 2007, or of Outlook; save it as DOCX, XLSX, PPTX or EML");
         if (binary(bytes))
             throw new NotConverted(
                     "binary; expected text in UTF-8, HTML, PDF, DOCX, XLSX, PPTX, ODT, ODS, ODP, EPUB or mail");

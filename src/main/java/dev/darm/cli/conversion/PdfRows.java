@@ -180,6 +180,7 @@ final class PdfRows {
             return (column == 0 || !name.isEmpty())
                     && name.split(" ").length <= 4
                     && !isFigure(name)
+                    && !Sheet.isAnAddress(name)
                     && rows.stream().skip(1).noneMatch(row -> row.get(column).equals(name));
         });
     }

@@ -31,6 +31,9 @@ final class Sheet {
 
     private static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}]+");
 
+    private static final Pattern ADDRESS =
+            Pattern.compile("[\\w.+-]++@[\\w-]++\\.[\\w.-]++|https?://\\S++|(?:\\+\\d|0\\d{2})[\\d /-]{7,18}+");
+
     /** The letters of a cell. */
     record Font(boolean bold, boolean struck) {
         static final Font PLAIN = new Font(false, false);
@@ -396,8 +399,14 @@ final class Sheet {
                 });
     }
 
+    /** Whether a cell is an address of mail, of the web or of a telephone, which no column is called by. */
+    static boolean isAnAddress(String cell) {
+        return ADDRESS.matcher(cell).matches();
+    }
+
     /** Years and days name columns where they go up, and nothing else is a value. */
     private static boolean names(List<Cell> row) {
+        if (row.stream().anyMatch(cell -> isAnAddress(cell.text()))) return false;
         List<Cell> values = row.stream().filter(Cell::value).toList();
         return values.isEmpty()
                 || values.size() > 3

@@ -50,11 +50,16 @@ final class ZipFolder implements AutoCloseable {
             }
             return new ZipFolder(zip, limits.unpackedBytes());
         } catch (ZipException e) {
-            if (Arrays.equals(start(file), COMPOUND))
+            if (isOfOldOffice(start(file)))
                 throw new NotConverted(
                         "it needs a password, or is of an Office older than 2007; save it anew without one");
             throw new NotConverted("it is damaged or not complete");
         }
+    }
+
+    /** Whether a file that begins with these bytes has the format that Office wrote before it zipped. */
+    static boolean isOfOldOffice(byte[] start) {
+        return Arrays.equals(Arrays.copyOf(start, COMPOUND.length), COMPOUND);
     }
 
     private static byte[] start(Path file) throws IOException {

@@ -167,6 +167,18 @@ class SpreadsheetsTest {
     }
 
     @Test
+    void aFirstRowWithAnAddressIsNoHead() throws NotConverted {
+        Sheet sheet = sheet("Chair|Ada Holm|chair@example.org\nTreasurer|Ben Berg|money@example.org");
+
+        assertThat(claims(sheet.markdown()))
+                .satisfiesExactly(
+                        chair -> assertThat(chair).contains("Chair", "Ada Holm"),
+                        treasurer -> assertThat(treasurer)
+                                .contains("Treasurer", "Ben Berg")
+                                .doesNotContain("Ada"));
+    }
+
+    @Test
     void aFormInATextHasNoHead() throws Exception {
         String row = "<table:table-row><table:table-cell><text:p>%s</text:p></table:table-cell>"
                 + "<table:table-cell><text:p>%s</text:p></table:table-cell></table:table-row>";
