@@ -3,6 +3,7 @@ package dev.darm.agent;
 import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.Asking;
+import dev.darm.memory.encoding.Deputies;
 import dev.darm.memory.encoding.EverydayWords;
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.LatestReadings;
@@ -108,6 +109,9 @@ final class Fit {
     private static final Pattern DUTY = Pattern.compile(
             " (?:must|shall|should|(?:may|can|will)(?! be )|is (?:responsible|in charge|elected|appointed|chosen|expected|required)"
                     + "|(?!(?:is|was|means|denotes|refers|remains|stays|lives|determines)\\b)\\p{L}{2,}[^s\\W]s) ");
+
+    private static final Pattern LAID_DOWN = Pattern.compile(
+            "(?:[^:]{1,120}: )?[\\d. ]{0,12}+The (?<role>[\\p{L} -]{3,40}?) (?:shall|must) (?!(?:be|remain) \\p{Lu})");
 
     private static final Pattern CALLED = Pattern.compile("\\b(?:named?|called)\\b");
     private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");
@@ -289,7 +293,20 @@ final class Fit {
 
     /** "The treasurer keeps the books" does not tell who the treasurer is. */
     boolean tellsOnlyOfTheRole(String text) {
-        return opensWith(text, role, DUTY) && kind(text) == Kinds.Finding.MISSING || onlyListsTheRole(text);
+        return opensWith(text, role, DUTY) && kind(text) == Kinds.Finding.MISSING
+                || onlyListsTheRole(text)
+                || isOnItsDeputy(text)
+                || laysDownItsDuty(text);
+    }
+
+    private boolean isOnItsDeputy(String text) {
+        return !role.isEmpty() && Deputies.aloneHave(role, lower(text));
+    }
+
+    /** Statutes name nobody, whatever they write with a capital: "5.2 Treasurer: The Treasurer shall keep the books of the Club." */
+    private boolean laysDownItsDuty(String text) {
+        Matcher duty = LAID_DOWN.matcher(text);
+        return !role.isEmpty() && duty.lookingAt() && duty.group("role").equalsIgnoreCase(role);
     }
 
     /** "The offices are: President; Treasurer; Secretary" names nobody. */
@@ -394,9 +411,10 @@ final class Fit {
                 : Terms.informative(EverydayWords.of(language).withoutIdle(text), language);
     }
 
-    /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, −1 for the opposite {@link Transfer}, else 0. */
+    /** {@link #defines} where the question asks what something is, {@link #does} where it asks how something is done, −1 for the opposite {@link Transfer} and for what is beside a role, else 0. */
     double defined(Candidate candidate) {
-        if (goesTheOtherWay(candidate.claim().text())) return -1;
+        String text = candidate.claim().text();
+        if (goesTheOtherWay(text) || isOnItsDeputy(text) || laysDownItsDuty(text)) return -1;
         if (kinds.asksForAWay()) return does(candidate);
         if (tellsTheDoing(candidate.claim().text())
                 || acronym.filter(one -> one.isSpeltOutIn(candidate.claim().text()))

@@ -40,6 +40,20 @@ class RulesOfWordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    Who is the chair?      | Vice Chair - Ivo Marsh: Looks after the house.                  | true
+                    Who is the chair?      | Ivo Marsh is vice-chair.                                        | true
+                    Who is the chair?      | Ada Holm is chair, and Ivo Marsh vice chair.                    | false
+                    Who is the chair?      | Ada Holm is the service chair.                                  | false
+                    Who is the vice chair? | Vice Chair - Ivo Marsh: Looks after the house.                  | false
+                    Who is the treasurer?  | 5.2 Treasurer: The Treasurer shall keep the books of the Club.  | true
+                    Who is the treasurer?  | The Treasurer shall be Ada Holm.                                | false
+                    """)
+    void neitherADeputyNorADutyTellsWhoHasARole(String asked, String claim, boolean beside) {
+        assertThat(Fit.of(Question.of(asked)).tellsOnlyOfTheRole(claim)).isEqualTo(beside);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0.8, 0.3", "0.97, 0"})
     void judgesWhoDisagreeCastNoDoubtOnWhatAllThatWasReadMakesSure(double support, double telling) {
         Candidate claim = Corpus.candidate(Tier.LTM, "", "The pump is red.", new SourceRef("a.md", 1, Hash.ZERO));

@@ -22,6 +22,9 @@ public final class Topic {
     /** Behind "the password": "for the NAS". */
     private static final Pattern SAYS_WHICH = Pattern.compile(" (?:of|for|to) (?:the |my |our |\\p{Lu})");
 
+    private static final Pattern ON_TWO_WORDS = Pattern.compile(
+            "(?i)(?:what|who|how much)(?:['\u2019]s| is| are| was| were) the [\\p{L}-]++ (?!(?:\\p{L}+(?:ed|ing)|worth|like)\\b)(\\p{L}++) ?\\??");
+
     private static final Pattern PRONOUN =
             Pattern.compile("(?i)(?<![\\p{L}'-])(it|they|them|he|she|him|this|that|its|their|his|her)(?![\\p{L}'-])");
     private static final Pattern PERSON = Pattern.compile("(?i)\\b(he|she|him|his|her)\\b");
@@ -213,6 +216,7 @@ public final class Topic {
                     && question.charAt(end) == ' '
                     && Character.isUpperCase(question.charAt(end + 1));
             if (goesOn
+                    || namesACompound(question)
                     || SAYS_WHICH
                             .matcher(question)
                             .region(end, question.length())
@@ -222,11 +226,20 @@ public final class Topic {
                         .filter(phrase -> phrase.toLowerCase(Locale.ROOT).endsWith(" " + noun))
                         .filter(phrase -> Texts.words(phrase).size() > 2)
                         .findFirst();
-                if (longer.isPresent())
-                    return question.substring(0, the.start()) + longer.get() + question.substring(end);
+                if (longer.isEmpty()) continue;
+                String whole = question.substring(0, the.start()) + longer.get() + question.substring(end);
+                // who asks the same again without a word has left that out on purpose
+                boolean again = Terms.of(whole).equals(Terms.of(before.get(i)));
+                return again || Deputies.areIn(longer.get()) ? question : whole;
             }
         }
         return question;
+    }
+
+    /** "How much is the key deposit?" is on no key. */
+    private static boolean namesACompound(String question) {
+        Matcher two = ON_TWO_WORDS.matcher(question.strip());
+        return two.matches() && !StopWords.isFunction(two.group(1));
     }
 
     private static Optional<String> latest(List<String> before) {

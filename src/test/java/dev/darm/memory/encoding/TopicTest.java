@@ -18,6 +18,10 @@ class TopicTest {
             What is the output of the boiler?    | And how heavy is it?          | And how heavy is the boiler?
             Where does the spare key hang?       | Since when?                   | Since when? (the spare key)
             Who built the Ald bridge?            | When did Nora sell her boat?  | When did Nora sell her boat?
+            Who has the spare key?               | Where is the key kept?        | Where is the spare key kept?
+            Who has the spare key?               | How much is the key deposit?  | How much is the key deposit?
+            Who has the spare key?               | Who has the key?              | Who has the key?
+            Who is the vice chair?               | Where does the chair live?    | Where does the chair live?
             Who built the Ald bridge?            | What does it cost to park?    | What does it cost to park?
             Where does the spare key hang?       | Who has the boat?             | Who has the boat?
             Where does the spare key hang?       | What happens this morning?    | What happens this morning?
