@@ -420,8 +420,11 @@ class ConsoleIT {
 
         click(page, "Wrong answer");
         shows(page, "With a personal token the answer stays as it is.");
+        page.value(
+                "document.querySelector('#question').value = 'Where does it work?', document.querySelector('form.ask button').click()");
+        shows(page, "Understood as: Where does the sweep", "Ask it as it stands");
         page.value("location.hash = '#documents'");
-        shows(page, "sweep.txt");
+        shows(page, "sweep.txt", "It takes the token of the nodes to feed files.");
         click(page, "sweep.txt");
         shows(page, "It takes the token of the nodes to correct");
         page.value("sessionStorage.clear()");

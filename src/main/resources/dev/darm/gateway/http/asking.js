@@ -82,7 +82,10 @@ function newAskForm() {
     place.replaceChildren(h("p", { class: "dim" }, "Asking \u2026"));
     const question = input.value.trim();
     during(button, place, async () => {
-      answered(await call("ask", { question, after: earlier.slice(-5), "as-of": day.value }), place);
+      const answer = await call("ask", { question, after: earlier.slice(-5), "as-of": day.value });
+      answered(answer, place);
+      if (answer.understood) place.prepend(h("p", { class: "small" }, `Understood as: ${answer.understood} `,
+        h("button", { class: "link", type: "button", onclick: () => { earlier.length = 0; input.value = question; form.requestSubmit(); } }, "Ask it as it stands")));
       earlier.push(question);
     }, true);
   } }, input, button);

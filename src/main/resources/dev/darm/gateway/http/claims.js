@@ -80,8 +80,9 @@ async function life(id, place, forgotten) {
     claim.events.length ? "" : dim("The heads have not agreed on it."),
     ...claim.signatures.map(({ source, signer, record }) => h("p", { class: "dim small", title: "./darm branch proof agents " + record },
       `Signed by ${signer} in the name of ${source.slice(6).split("/")[0]}, session ${source.split("/")[2].replace(/^-$/, "unnamed")}`)),
-    h("div", { class: "actions" }, speaker() ? "" : [rate("up", "Right"), rate("down", "Wrong")], claim.standing ? forget : "", withdraw),
-    claim.standing ? "" : dim("No block has it. To take it out, open its source and withdraw that."), note);
+    h("div", { class: "actions" }, speaker() ? "" : [rate("up", "Right"), rate("down", "Wrong")], claim.standing && !speaker() ? forget : "", withdraw),
+    speaker() ? dim("To take a note of yours out, open its source and withdraw that.")
+      : claim.standing ? "" : dim("No block has it. To take it out, open its source and withdraw that."), note);
 }
 
 function entryRow(entry) {

@@ -280,7 +280,8 @@ async function documentsView(main) {
     documents();
     return taken;
   });
-  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note, drop, fed), exportSection(() => documents()), list);
+  main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note,
+    speaker() ? h("p", { class: "dim small" }, "It takes the token of the nodes to feed files.") : drop, fed), exportSection(() => documents()), list);
 
   /** Feeds the documents of one name and shows what becomes of them; whether they were taken. */
   const take = async (uri, content, known) => {
