@@ -56,7 +56,8 @@ await waiting("the others to notice", patience(15));
 await bob.says("recall", { text: "backups of Lumen", most: 1 });
 await bob.says("ask", { question: "On which port does Lumen listen?" });
 // the protocol's inspector, over HTTP at another node
-const inspected = ["--cli", "http://127.0.0.1:8554/darm/mcp", "--method", "tools/call", "--tool-name", "recall", "--tool-arg", "text=port of Lumen", "most=1"];
+const port = readFileSync(deployment + "/deployment.conf", "utf8").match(/node-4\b.*http-port = (\d+)/)?.[1] ?? 8554;
+const inspected = ["--cli", `http://127.0.0.1:${port}/darm/mcp`, "--method", "tools/call", "--tool-name", "recall", "--tool-arg", "text=port of Lumen", "most=1"];
 const seen = await output("the inspector", new URL("node_modules/.bin/mcp-inspector", import.meta.url).pathname, ...inspected);
 console.log(`inspector> recall "port of Lumen"\n${JSON.parse(seen).content[0].text}\n`);
 await mallory.says("history", { claim: "Lumen listens on port 6666." });

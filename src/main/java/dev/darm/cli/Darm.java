@@ -106,14 +106,11 @@ public final class Darm {
     /** Commands at which no person looks. */
     private static final Set<String> SERVERS = Set.of("node", "encoder", "mcp", "rehearse");
 
-    /** These ask no node, and say themselves how far they are. */
-    private static final Set<String> WITH_OWN_PROGRESS = Set.of("sim", "claims");
-
     private Darm() {}
 
     public static void main(String[] args) {
         if (System.getProperty(LOGGING) == null) System.setProperty(LOGGING, "dev/darm/home/logback.xml");
-        if (args.length > 0 && !SERVERS.contains(args[0])) CommandSilence.watch(!WITH_OWN_PROGRESS.contains(args[0]));
+        if (args.length > 0 && !SERVERS.contains(args[0])) CommandSilence.watch();
         System.exit(run(args));
     }
 

@@ -3,6 +3,7 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.Supervision;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Learning;
 import dev.darm.gateway.port.Plural;
@@ -133,8 +134,14 @@ final class StatusCommand implements Callable<Integer> {
         return target.process(address)
                 .flatMap(process -> process.running().isPresent()
                         ? Optional.of(
-                                "%-10s runs, but does not answer: it starts, stops, is busy, or hangs (%s; see `./darm logs`)"
-                                        .formatted(process.name(), address))
+                                "%-10s runs, but does not answer: it starts, stops, is busy, or hangs (%s; see `./darm logs`)%s"
+                                        .formatted(
+                                                process.name(),
+                                                address,
+                                                process.supervision()
+                                                        .flatMap(Supervision::lastEnd)
+                                                        .map(end -> "; " + end)
+                                                        .orElse("")))
                         : process.supervision()
                                 .map(said -> "%-10s %s".formatted(process.name(), said.words(Instant.now()))))
                 .orElseGet(() -> "%-10s does not answer (%s)".formatted("", address));

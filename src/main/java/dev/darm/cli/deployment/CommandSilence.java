@@ -51,13 +51,9 @@ public final class CommandSilence {
         waitBegan = lastAnswer = lastPrinted = nanos.getAsLong();
     }
 
-    /**
-     * From now on a line on standard error ends each silence of this process that is too long.
-     *
-     * @param fromTheStart whether also that before it asks a node for the first time
-     */
-    public static void watch(boolean fromTheStart) {
-        OF_THIS_PROCESS.starting(fromTheStart);
+    /** From now on a line on standard error ends each silence of this process that is too long, also that before its first line. */
+    public static void watch() {
+        OF_THIS_PROCESS.starting(true);
         Long launched = Long.getLong("darm.launched");
         if (launched != null)
             OF_THIS_PROCESS.silentFor(Duration.between(Instant.ofEpochSecond(launched), Instant.now()));

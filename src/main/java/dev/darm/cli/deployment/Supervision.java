@@ -91,6 +91,13 @@ public record Supervision(
         };
     }
 
+    /** Why a node that runs again has ended before it was ready: it may well do so once more. Empty for any other. */
+    public Optional<String> lastEnd() {
+        return unready == 0 || why.isEmpty()
+                ? Optional.empty()
+                : Optional.of("its last start ended: " + whyWithItsFile());
+    }
+
     /** A node's chain does not know the file that the node was started with. */
     private String whyWithItsFile() {
         return why.replace(UnusableChain.ANY_FILE, file);

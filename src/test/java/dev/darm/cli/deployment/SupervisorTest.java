@@ -208,6 +208,16 @@ class SupervisorTest {
     }
 
     @Test
+    void aNodeThatStartsAgainSaysWhyItsLastStartEndedUnlessItWasReadyThen() {
+        String state = "supervisor=7\nfile=/x\nphase=running\nunready=%d\nwhy=its journal is damaged\nagain=\n";
+
+        assertThat(Supervision.parse(state.formatted(2)).flatMap(Supervision::lastEnd))
+                .contains("its last start ended: its journal is damaged");
+        assertThat(Supervision.parse(state.formatted(0)).flatMap(Supervision::lastEnd))
+                .isEmpty();
+    }
+
+    @Test
     void theAdviceToRepairAChainNamesTheFileOfTheNode() {
         Supervision waiting = Supervision.parse(
                         "supervisor=7\nfile=/shelf/pi-3.conf\nphase=waiting\nwhy=./darm chain repair "
