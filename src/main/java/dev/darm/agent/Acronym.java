@@ -27,8 +27,11 @@ final class Acronym {
                 .mapToObj(letter -> "(?iu:" + (char) letter + ")\\p{L}++")
                 .collect(Collectors.joining(GAP));
         String shortForm = "[\"\u201C`]?" + letters + "s?[\"\u201D`]?";
+        // two initials meet by chance: "The AC is always cold"
+        String loosely = letters.length() > 2 ? "|: | - | is " : "";
         speltOut = Kinds.anyOf(shortForm
-                + "(?:: | ?[=(\u2013\u2014] ?| - |,? (?:which )?(?:stands for|is short for|short for|means|is|steht f\u00FCr|bedeutet) )"
+                + "(?: ?= ?|,? (?:which )?(?:stands for|is short for|short for|means|steht f\u00FCr|bedeutet) | ?[(\u2013\u2014] ?"
+                + loosely + ")"
                 + "(?:the |an? )?[\"\u201C\u201E]?" + words + "|" + words + "[\"\u201D]?(?: \\(|, or )" + shortForm);
     }
 

@@ -110,8 +110,9 @@ final class Fit {
             " (?:must|shall|should|(?:may|can|will)(?! be )|is (?:responsible|in charge|elected|appointed|chosen|expected|required)"
                     + "|(?!(?:is|was|means|denotes|refers|remains|stays|lives|determines)\\b)\\p{L}{2,}[^s\\W]s) ");
 
+    /** Before it may stand the number and the title of its clause. */
     private static final Pattern LAID_DOWN = Pattern.compile(
-            "(?:[^:]{1,120}: )?[\\d. ]{0,12}+The (?<role>[\\p{L} -]{3,40}?) (?:shall|must) (?!(?:be|remain) \\p{Lu})");
+            "(?<title>[^:]{1,120}: )?[\\d. ]{0,12}+The (?<role>[\\p{L} -]{3,40}?) (?:shall|must) (?!(?:\\p{Ll}+ly )?(?:be|remain) (?!responsible|in charge))");
 
     private static final Pattern CALLED = Pattern.compile("\\b(?:named?|called)\\b");
     private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");
@@ -306,7 +307,11 @@ final class Fit {
     /** Statutes name nobody, whatever they write with a capital: "5.2 Treasurer: The Treasurer shall keep the books of the Club." */
     private boolean laysDownItsDuty(String text) {
         Matcher duty = LAID_DOWN.matcher(text);
-        return !role.isEmpty() && duty.lookingAt() && duty.group("role").equalsIgnoreCase(role);
+        if (role.isEmpty() || !duty.lookingAt() || !duty.group("role").equalsIgnoreCase(role)) return false;
+        String title = duty.group("title") == null ? "" : lower(duty.group("title"));
+        return title.replaceAll("(?:\\p{L}+ )?" + Pattern.quote(role), "")
+                .chars()
+                .noneMatch(Character::isLetter);
     }
 
     /** "The offices are: President; Treasurer; Secretary" names nobody. */

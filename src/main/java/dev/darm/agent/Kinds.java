@@ -90,10 +90,13 @@ final class Kinds {
     private static final Pattern NUMBER_ASKED = anyOf("""
             how (?:many|much|long|often|far|large|big|old|fast|high|deep|small|tall|wide|heavy|hot|cold)
             |(?:what|which)(?: \\w+)? (?:number|percentage|percent|proportion|fraction|amount|size|length|height|width|depth|temperature|population|port|version|rate|cost|price|score|age|distance|speed|limit|capacity)
-            |what (?:does|do|did|will|would) [^.?!]{1,120} cost(?=\\W*+$| (?:per|a|an|for|at|in|on|with|now|today|if|when|to)\\b)|was koste(?:t|n|te)|que co\u00FBte(?:nt)?|qu\u00E9 cuestan?
             |wie ?viele?|wie (?:lange?|oft|weit|gro\u00DF|hoch|tief|alt|schnell|teuer|schwer|breit|warm|kalt)|welche[rn]? (?:anzahl|anteil|prozentsatz|preis|gr\u00F6\u00DFe|temperatur)
             |combien|quel(?:le)? (?:nombre|pourcentage|\u00E2ge|taille|prix|longueur|hauteur)
             |cu\u00E1nt[oa]s?|qu\u00E9 (?:n\u00FAmero|porcentaje|cantidad|edad|tama\u00F1o|precio)""");
+    private static final Pattern COST_ASKED = anyOf("""
+            what (?:does|do|did|will|would) [^.?!]{1,120}(?<! (?:the|its|their|a|of|on|total|annual|extra)) cost(?=\\W*+$| (?:per|a|an|for|at|in|on|with|now|today|if|when|to)\\b)
+            |was koste(?:t|n|te)|que co\u00FBte(?:nt)?|qu\u00E9 cuestan?""");
+    private static final Pattern NO_COST = anyOf("free|nothing|kostenlos|kostenfrei|nichts|gratis|gratuit[aeo]?s?");
     private static final Pattern NAME_ASKED = anyOf("""
             who(?:m|se)?
             |(?:what|which) (?:person|player|actor|singer|writer|author|scientist|king|queen|president|company|organi[sz]ation|team|university|school|country|city|state|band|group|agency|river|language)
@@ -121,12 +124,15 @@ final class Kinds {
     private final Language language;
     private final Set<String> asked;
     private final boolean asksForAWay;
+    private final boolean asksForACost;
     private final Optional<Kind> kind;
 
-    private Kinds(Language language, Set<String> asked, boolean asksForAWay, Optional<Kind> kind) {
+    private Kinds(
+            Language language, Set<String> asked, boolean asksForAWay, boolean asksForACost, Optional<Kind> kind) {
         this.language = language;
         this.asked = asked;
         this.asksForAWay = asksForAWay;
+        this.asksForACost = asksForACost;
         this.kind = kind;
     }
 
@@ -138,6 +144,7 @@ final class Kinds {
                 question.language(),
                 Set.copyOf(Texts.lowerCaseWords(text)),
                 asksForAWay,
+                COST_ASKED.matcher(text).find(),
                 asksForAWay ? Optional.of(Kind.WAY) : kind(text));
     }
 
@@ -145,7 +152,7 @@ final class Kinds {
         if (YEAR_ASKED.matcher(text).find()) return Optional.of(Kind.YEAR);
         if (AGE_ASKED.matcher(text).find()) return Optional.of(Kind.AGE);
         if (TIME_ASKED.matcher(WHEN_SO.matcher(text).replaceFirst("$1 ")).find()) return Optional.of(Kind.TIME);
-        if (NUMBER_ASKED.matcher(text).find()) return Optional.of(Kind.NUMBER);
+        if (NUMBER_ASKED.matcher(text).find() || COST_ASKED.matcher(text).find()) return Optional.of(Kind.NUMBER);
         if (PLACE_ASKED.matcher(text).find()) return Optional.of(Kind.PLACE);
         return NAME_ASKED.matcher(text).find() ? Optional.of(Kind.NAME) : Optional.empty();
     }
@@ -193,6 +200,7 @@ final class Kinds {
 
     Finding find(String claim) {
         if (kind.isEmpty()) return Finding.ANY;
+        if (asksForACost && NO_COST.matcher(claim.toLowerCase(Locale.ROOT)).find()) return Finding.THERE;
         Finding found = look(kind.get(), claim);
         // it may also be told in words
         return asksForAWay && found != Finding.THERE ? Finding.ANY : found;

@@ -140,9 +140,12 @@ final class SplitWatch extends AbstractBehavior<SplitWatch.Command> {
 
     /** Whether validators with a quorum say that they are in a cluster of which this node is no member. */
     private boolean isLeftOut() {
-        return Split.sides(heard.values()).stream()
-                .anyMatch(side -> side.power() >= notary.seats().quorumPower()
-                        && !side.members().contains(config.node().name()));
+        return heard.values().stream()
+                        .filter(one -> one.said().inCluster()
+                                && !one.said().members().contains(config.node().name()))
+                        .mapToLong(Heard::power)
+                        .sum()
+                >= notary.seats().quorumPower();
     }
 
     /** How often in a row this cluster was one that gives way; stops the node when that is certain. */

@@ -65,9 +65,13 @@ public final class Clocks {
                         readings.stream().map(Reading::steady).toList(), furthestBack)
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
         patient = false;
-        if (isLedAheadByFew(readings, steady.or(() -> machine))) return Optional.empty();
         confirmed |= middle(readings.stream().map(Reading::steady).toList(), nodes / 2 + 1)
                 .isPresent();
+        return weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset));
+    }
+
+    /** The offset of most nodes, or that of most machines where it has lasted. */
+    private Optional<Duration> weighed(Optional<Duration> machine, Optional<Duration> steady, Instant elapsed) {
         if (machine.isEmpty() || steady.isEmpty()) return steady.or(() -> machine);
         Duration jump = machine.get().minus(steady.get()).abs();
         if (!SteadyClock.isJump(jump)) {
@@ -82,11 +86,13 @@ public final class Clocks {
         return patient ? steady : machine;
     }
 
-    /** Whether {@code offset} would take this node far ahead of a confirmed time that its machine still reads, on the word of no more than half of the deployment. */
-    private boolean isLedAheadByFew(Collection<Reading> readings, Optional<Duration> offset) {
-        if (!confirmed || offset.isEmpty() || offset.get().compareTo(SteadyClock.HARMLESS) <= 0) return false;
-        Predicate<Duration> agrees = other -> !SteadyClock.isJump(other.minus(offset.get()));
-        return readings.stream().anyMatch(one -> one.steady().isZero() && !SteadyClock.isJump(one.machine()))
+    /** Whether {@code offset} would take this node ahead of a confirmed time, and far ahead of its own machine, on the word of no more than half of the deployment. */
+    private boolean isLedAheadByFew(Collection<Reading> readings, Duration offset) {
+        if (!confirmed || offset.compareTo(SteadyClock.JUMP) <= 0) return false;
+        Predicate<Duration> agrees = other -> !SteadyClock.isJump(other.minus(offset));
+        return readings.stream()
+                        .anyMatch(own -> own.steady().isZero()
+                                && offset.minus(own.machine()).compareTo(SteadyClock.HARMLESS) > 0)
                 && readings.stream()
                                 .filter(one -> agrees.test(one.steady()) || agrees.test(one.machine()))
                                 .count()

@@ -17,6 +17,7 @@ class AcronymTest {
             What does SOC stand for?             | The SOC (state of charge) is shown.                | true
             What does BMF stand for?             | BMF (Bureau of Mines and Forests) wrote to us.     | true
             Wofür steht TÜV?                     | Der Technische Überwachungs-Verein (TÜV) prüft.    | true
+            What is AC?                          | The AC is always cold.                             | false
             What does RCD stand for?             | Red cables dangle above the RCD.                   | false
             What does RCD stand for?             | The RCD (replaced in May) hangs in the hall.       | false
             What does RCD stand for?             | The ERCD (residual current device) is new.         | false

@@ -47,6 +47,9 @@ class RulesOfWordsTest {
                     Who is the chair?      | Ada Holm is the service chair.                                  | false
                     Who is the vice chair? | Vice Chair - Ivo Marsh: Looks after the house.                  | false
                     Who is the treasurer?  | 5.2 Treasurer: The Treasurer shall keep the books of the Club.  | true
+                    Who is the treasurer?  | Treasurer (Ada Holm): The Treasurer shall keep the books.       | false
+                    Who is the chair?      | The Chair shall initially be the President of the Club.         | false
+                    Who is the maintainer? | The Home Assistant maintainer is Ada Holm.                      | false
                     Who is the treasurer?  | The Treasurer shall be Ada Holm.                                | false
                     """)
     void neitherADeputyNorADutyTellsWhoHasARole(String asked, String claim, boolean beside) {
@@ -67,6 +70,8 @@ class RulesOfWordsTest {
                     What does the relay for the pump cost? | The pump needs the relay KX40.  | MISSING
                     What does the relay for the pump cost? | The relay is 4.50 euros.        | THERE
                     Was kostet das Relais?                 | Das Relais liegt im Schuppen.   | MISSING
+                    What does the entry cost?              | The entry is free.              | THERE
+                    What did the board say about the cost? | It is too high.                 | ANY
                     What does the cost include?            | The cost includes the cleaning. | ANY
                     What does the entry cost cover?        | It covers the cleaning.         | ANY
                     """)

@@ -78,6 +78,20 @@ class ClocksTest {
     }
 
     @Test
+    void norDoTwoOfFourLeadItThereInSmallStepsOrByPatience() {
+        after(Duration.ZERO, RIGHT, RIGHT, RIGHT);
+        Duration step = Duration.ofSeconds(40);
+        Reading ahead = new Reading(step, step);
+        Reading set = new Reading(Duration.ofHours(8), Duration.ZERO);
+
+        assertThat(after(Duration.ZERO, RIGHT, ahead, ahead)).contains(step);
+        assertThat(after(Duration.ZERO, new Reading(step.negated(), Duration.ZERO), ahead, ahead))
+                .isEmpty();
+        assertThat(after(Duration.ZERO, RIGHT, set, set)).contains(Duration.ZERO);
+        assertThat(after(Duration.ofHours(1), RIGHT, set, set)).isEmpty();
+    }
+
+    @Test
     void halfOfTheNodesIsNoMajority() {
         Reading other = new Reading(YEAR, YEAR);
 

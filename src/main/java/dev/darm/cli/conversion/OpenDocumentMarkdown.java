@@ -26,6 +26,9 @@ final class OpenDocumentMarkdown {
     /** Styles that one is derived from. */
     private static final int MOST_PARENTS = 16;
 
+    /** In bytes; a larger object is a chart or a sheet. */
+    private static final int LARGEST_FORMULA = 1 << 16;
+
     private static final int MOST_ROWS = 1 << 20;
     private static final int MOST_COLUMNS = 1 << 14;
 
@@ -70,6 +73,7 @@ final class OpenDocumentMarkdown {
     private static void putFormulasInPlace(Element body, ZipFolder zip) throws IOException, NotConverted {
         for (Element object : body.select("draw|frame > draw|object")) {
             String folder = object.attr("xlink:href").replaceAll("^\\./|/$", "");
+            if (zip.size(folder + "/content.xml") > LARGEST_FORMULA) continue;
             Element math = (folder.isEmpty() ? object : zip.xml(folder + "/content.xml")).firstElementChild();
             if (math == null || !math.tag().localName().equals("math")) continue;
             for (Element part : math.getAllElements()) part.tagName(part.tag().localName());

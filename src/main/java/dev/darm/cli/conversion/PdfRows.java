@@ -180,7 +180,8 @@ final class PdfRows {
             return (column == 0 || !name.isEmpty())
                     && name.split(" ").length <= 4
                     && !isFigure(name)
-                    && !Sheet.isAnAddress(name)
+                    && !(Sheet.isAnAddress(name)
+                            && rows.stream().skip(1).anyMatch(row -> Sheet.isAnAddress(row.get(column))))
                     && rows.stream().skip(1).noneMatch(row -> row.get(column).equals(name));
         });
     }

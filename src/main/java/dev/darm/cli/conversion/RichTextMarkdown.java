@@ -219,7 +219,10 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
             case line, nestrow -> paragraph.appendElement("br");
             case par, sect, page -> {
                 // where only its end was deleted, its last sentence goes on in the next
-                if (!look.contains(Look.DELETED) || !paragraph.hasText()) endParagraph();
+                if (!look.contains(Look.DELETED)
+                        || !paragraph.hasText()
+                        || heading > 0
+                        || WordMarkdown.endsASentence(paragraph.text())) endParagraph();
             }
             case pard -> {
                 inTable = false;

@@ -376,7 +376,7 @@ final class Sheet {
                     || grid.stream().skip(1).allMatch(row -> row.getFirst().value());
             return plainly && names(first) && !Secrets.isName(first.getFirst().text()) ? 1 : 0;
         }
-        if (!names(first) && !standsOut(grid)) return 0;
+        if ((!names(first) || beginsAColumnOfAddresses(grid)) && !standsOut(grid)) return 0;
         // "Password" in each row names the cell beside it
         if (IntStream.range(0, first.size())
                         .anyMatch(at -> first.get(at).equals(grid.get(1).get(at))
@@ -399,14 +399,22 @@ final class Sheet {
                 });
     }
 
-    /** Whether a cell is an address of mail, of the web or of a telephone, which no column is called by. */
+    /** A row that names a secret stays a head, or the secrets below it would be read. */
+    private static boolean beginsAColumnOfAddresses(List<List<Cell>> grid) {
+        List<Cell> first = grid.getFirst();
+        return first.stream().noneMatch(cell -> Secrets.isName(cell.text()))
+                && IntStream.range(0, first.size())
+                        .anyMatch(at -> isAnAddress(first.get(at).text())
+                                && isAnAddress(grid.get(1).get(at).text()));
+    }
+
+    /** Whether a cell is an address of mail, of the web or of a telephone. */
     static boolean isAnAddress(String cell) {
         return ADDRESS.matcher(cell).matches();
     }
 
     /** Years and days name columns where they go up, and nothing else is a value. */
     private static boolean names(List<Cell> row) {
-        if (row.stream().anyMatch(cell -> isAnAddress(cell.text()))) return false;
         List<Cell> values = row.stream().filter(Cell::value).toList();
         return values.isEmpty()
                 || values.size() > 3

@@ -64,8 +64,8 @@ final class WordMarkdown {
         }
     }
 
-    /** The children of {@code from}, where a paragraph whose end was deleted under tracked changes has the next within it, as part of its last sentence. */
-    private static List<Element> joined(Element from) {
+    /** The children of {@code from}, where a paragraph that breaks off where its end was deleted under tracked changes has the next within it, as part of its last sentence. */
+    private List<Element> joined(Element from) {
         List<Element> blocks = new ArrayList<>();
         boolean open = false;
         for (Element block : from.children()) {
@@ -74,7 +74,7 @@ final class WordMarkdown {
             boolean goesOn = open && block.nameIs("w:p");
             if (goesOn) blocks.getLast().appendChild(block.clone().tagName("w:customXml"));
             else blocks.add(block);
-            open = hasLostItsEnd(block) && (goesOn || keepsText(block));
+            open = hasLostItsEnd(block) && (keepsText(block) ? breaksOff(block) : goesOn);
         }
         return blocks;
     }
@@ -84,6 +84,18 @@ final class WordMarkdown {
         return properties != null
                 && properties.tagName().equals("w:pPr")
                 && properties.selectFirst("> w|rPr > :is(w|del, w|moveFrom)") != null;
+    }
+
+    /** A heading and a whole sentence need nothing of what follows. */
+    private boolean breaksOff(Element paragraph) {
+        return styles.heading(paragraph) == 0
+                && !endsASentence(
+                        Objects.requireNonNull(paragraph.getElementsByTag("w:t").last())
+                                .text());
+    }
+
+    static boolean endsASentence(String text) {
+        return text.endsWith(".") || text.endsWith("!") || text.endsWith("?");
     }
 
     private static boolean keepsText(Element paragraph) {

@@ -72,6 +72,12 @@ final class ZipFolder implements AutoCloseable {
         return entry(part) != null;
     }
 
+    /** The bytes that a part is said to have when it is unpacked; 0 when there is none of this name. */
+    long size(String part) {
+        ZipEntry entry = entry(part);
+        return entry == null ? 0 : entry.getSize();
+    }
+
     /** Some programs part folders as Windows does. */
     private @Nullable ZipEntry entry(String name) {
         ZipEntry entry = zip.getEntry(name);

@@ -12,7 +12,7 @@ final class Abbreviations {
 
     /** Those that hardly ever end a sentence, where one would be cut: before a capital or a number. */
     private static final BeforeAPoint WITHIN = BeforeAPoint.of(13, START + """
-            (?:mtl|jährl|wöchentl|tägl|[Ll]t|[Gg]em|abzgl|zuzügl|einschl|ausschl|entspr|voraussichtl|gesetzl|schriftl|stellv|[Ss]tv|ordentl|allg|dt|Dres|Hrn?|Fam|Dipl|Ing|Hbf\
+            (?:mtl|jährl|wöchentl|tägl|[Ll]t|[Gg]em|abzgl|zuzügl|einschl|ausschl|entspr|voraussichtl|gesetzl|schriftl|stellv|[Ss]tv|ordentl|allg|(?<!\\d )dt|Dres|Hrn?|Fam|Dipl|Ing|Hbf\
             |Mmes?|Mlle|MM|[Aa]pprox|[Ee]nv|[Bb]d|[Aa]v|[Aa]prox|Sra?s?|Srta|Sres|Dra|Dña|Avda|Ud|Uds|Lic|Excm[oa]|Ilm[oa]\
             |i\\. ?H\\. ?v|i\\. ?S\\. ?[dv]|i\\. ?V\\. ?m|i\\. ?A|p\\. ?e[xj]|c\\.-à-d|EE(?=\\. UU))\\.(?= [\\p{Lu}\\d(„«"])""");
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** The English words before a role that make it another one: the vice chair is not the chair. */
 public final class Deputies {
 
-    private static final String WORD = "(?i)\\b(?:vice|deputy|assistant|rear(?=.(?:commodore|admiral)))[ -]";
+    private static final String WORD = "(?i)\\b(?:vice|deputy|(?<!home )assistant|rear(?=.(?:commodore|admiral)))[ -]";
 
     private static final Pattern ANYWHERE = Pattern.compile(WORD);
 

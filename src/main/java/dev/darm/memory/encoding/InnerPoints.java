@@ -53,12 +53,12 @@ final class InnerPoints {
     /** German nouns that are counted, whatever stands before the number: "bis zum vollendeten 27. Lebensjahr". */
     private static final BeforeAPoint COUNTED = BeforeAPoint.of(
             6,
-            "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stellvertreter(?:in)?|Beisitzer(?:in)?|Tag|Woche|Monat|Mannschaft|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
+            "([\\p{L},] \\d{1,2})\\.(?= (?:Lebensjahr|Geburtstag|Vorsitzende|Stellvertreter(?:in)?|Tag|Woche|Monat|Mannschaft|Stock|Etage|Obergeschoss|Klasse|Semester|Quartal|Halbjahr|Jahrhundert|Wahlgang|Werktag|Mahnung)(?:e?[nrs])?\\b)");
 
     /** Abbreviations of German that hardly ever end a sentence. */
     private static final BeforeAPoint OF_SEVERAL_WORDS = BeforeAPoint.of(
             8,
-            "(?<![\\p{L}.])(?:[ou]_g|i_d_R|i_Allg|[uv]_a|z_(?:T|Zt?|B|Bsp|Hd?)|u_U|(?<!\\d )m_E|d_h|bzgl|gg\u00FC|einschl|ehem)\\.(?=\\h[^\\s\\p{Ll}]|\\n\\p{Lu})"
+            "(?<![\\p{L}.])(?:[ou]_g|i_d_R|i_Allg|[uv]_a|z_(?:T|Zt?|B|Bsp|Hd?)|u_U|(?<!\\d )m_E|d_h|bzgl|gg\u00FC|einschl|ehem)\\.(?=\\h[^\\s\\p{Ll}])"
                     .replace("_", "\\.[\\h\\n]?"));
 
     /** The point within such an abbreviation that stands before a capital, whatever follows the whole: "u. U. nicht", "50 n. Chr.". */
@@ -70,7 +70,7 @@ final class InnerPoints {
     /** Words that somebody is quoted with; each of their sentences alone would be the document's own. */
     private static final Pattern QUOTED = Pattern.compile(
             "(?<=\\p{L}[:,] )(?:\"\\p{Lu}[^\"\\n]{1,400}[.!?]\"|[\u201C\u201E]\\p{Lu}[^\u201C\u201D\\n]{1,400}[.!?][\u201D\u201C])"
-                    + "|\u00AB\\h?\\p{Lu}[^\u00AB\u00BB\\n]{1,400}\u00BB");
+                    + "|(?<![\\p{L}\\p{N}.!?])\u00AB\\h?\\p{Lu}[^\u00AB\u00BB\\n]{1,400}\u00BB");
 
     /** A word or two that begin an item would be no claim, and what follows needs them: "Chainsaw. Not for beginners." */
     private static final Pattern OPENING =

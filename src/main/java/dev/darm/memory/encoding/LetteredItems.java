@@ -12,6 +12,8 @@ final class LetteredItems {
     private static final Pattern ITEM = Pattern.compile(
             "(?<indent> {0,3}+)(?<open>\\(?)(?<count>[a-z]|[ivx]{2,5})(?<close>[.)])[ \\t]{1,4}+(?=\\S)(?!\\p{L}{1,2}\\.)");
 
+    private static final Pattern LEADS_IN = Pattern.compile("[:,][*_\\s]*+$");
+
     private static final List<String> LETTERS =
             IntStream.rangeClosed('a', 'z').mapToObj(Character::toString).toList();
     private static final List<String> NUMERALS =
@@ -22,34 +24,43 @@ final class LetteredItems {
 
     private LetteredItems() {}
 
-    /** Gives each such list of two or more items among {@code lines}, from the index {@code from} on, the marks of a plain one. */
+    /**
+     * Gives each such list of two or more items among {@code lines}, from the index {@code from} on, the marks of a plain one, where something leads it in. A letter with a
+     * bracket stays, for the text may cite it; one with a point would end a sentence.
+     */
     static void mark(List<String> lines, int from) {
         String fence = "";
         for (int at = from; at < lines.size(); at++) {
             fence = BlockMarks.fenceBehind(lines.get(at), fence);
             if (!fence.isEmpty()) continue;
             List<Integer> items = items(lines, at);
-            if (items.size() < 2
-                    || at > from && goesOnWithASentence(lines.get(at - 1))
-                    || runsIntoProse(lines, items.getLast())) continue;
-            for (int item : items) lines.set(item, ITEM.matcher(lines.get(item)).replaceFirst("${indent}- "));
+            if (items.size() < 2 || !isLedIn(lines, at) || runsIntoProse(lines, items.getLast())) continue;
+            for (int item : items)
+                lines.set(
+                        item,
+                        ITEM.matcher(lines.get(item))
+                                .replaceFirst(mark -> mark.group("close").equals(".")
+                                        ? "${indent}- "
+                                        : "${indent}- ${open}${count}) "));
         }
     }
 
-    /** A line may happen to begin with the "(a)" of a sentence that was wrapped. */
-    private static boolean goesOnWithASentence(String before) {
-        return !before.isBlank()
-                && Character.isLetter(before.charAt(before.length() - 1))
-                && BlockMarks.heading(before).isEmpty()
-                && BlockMarks.listMark(before) == 0;
+    /** Not the answers of a quiz, of which most are false, nor the "(a)" of a sentence that was wrapped. */
+    private static boolean isLedIn(List<String> lines, int first) {
+        String before = lines.get(BlockMarks.beforeBlank(lines, first));
+        return first > 0
+                && (LEADS_IN.matcher(before).find()
+                        || BlockMarks.heading(before).isPresent() && !before.contains("?"));
     }
 
-    /** Whether the next clause stands right below the {@code last} item, of which it would become a part. */
+    /** Whether the sentence goes on below the {@code last} item, or the next clause stands right below it: either would become a part of that item alone. */
     private static boolean runsIntoProse(List<String> lines, int last) {
+        String item = lines.get(last).strip();
+        if (item.endsWith(",")) return true;
         if (last + 1 == lines.size()) return false;
         String next = lines.get(last + 1);
         return !next.isBlank()
-                && Assertion.closed(lines.get(last).strip())
+                && (Assertion.closed(item) || ITEM.matcher(next).lookingAt())
                 && BlockMarks.indent(next) <= BlockMarks.indent(lines.get(last))
                 && BlockMarks.listMark(next) == 0
                 && BlockMarks.heading(next).isEmpty();

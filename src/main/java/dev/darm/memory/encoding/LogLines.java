@@ -36,6 +36,9 @@ final class LogLines {
     private static final Pattern PERSONAL =
             Pattern.compile("(?i)(?<= )(?:i|my|me|we|you|ich|du|je|yo)(?:['\u2019]\\p{L}{1,2})? \\p{L}|\\p{L}\\?$");
 
+    /** A placeholder of a manual: {@code <host> is the machine to which you connect}. */
+    private static final Pattern EXPLAINED = Pattern.compile("^<[^<>]++> (?:is|are|may|can|must|defaults) (?!.*\\?)");
+
     /** The chat of Zoom with blanks behind the name. The logs of programs look the same. */
     private static final Pattern PASTED = Pattern.compile(
             "^(?<time>\\d\\d:\\d\\d:\\d\\d)[ \\t]{1,8}(?!From )(?<author>\\p{L}[^:<>\\[]{0,40}?) ?: {1,8}");
@@ -123,7 +126,15 @@ final class LogLines {
 
     /** Whether the messages without times that stand anywhere among {@code lines} are together a talk. */
     static boolean holdATalk(List<String> lines) {
-        return isTalk(lines.stream().filter(LogLines::isWithoutTime).toList(), WITHOUT_TIME);
+        List<String> messages = lines.stream().filter(LogLines::isWithoutTime).toList();
+        // the placeholders of a manual come again too, but not so often
+        return messages.size() >= 3 * FEWEST_TURNS && isTalk(messages, WITHOUT_TIME);
+    }
+
+    /** Whether {@code paragraph} has nothing but such messages, and who came and went. */
+    static boolean areAllWithoutTime(List<String> paragraph) {
+        return isWithoutTime(paragraph.getFirst())
+                && unwrapped(paragraph, WITHOUT_TIME).stream().allMatch(line -> isALineOf(WITHOUT_TIME, line));
     }
 
     static boolean isWithoutTime(String line) {
@@ -158,8 +169,9 @@ final class LogLines {
         return messages.size() >= FEWEST_TURNS
                 && 5 * messages.size() >= 4 * lines.size()
                 && authors > 1
+                && 2 * messages.stream().filter(EXPLAINED.asPredicate()).count() < messages.size()
                 && 2 * authors <= messages.size()
-                && 8 * messages.stream().filter(PERSONAL.asPredicate()).count() >= messages.size();
+                && 5 * messages.stream().filter(PERSONAL.asPredicate()).count() >= messages.size();
     }
 
     /** The lines that are not blank, without those on which a message in that {@code form} goes on after it has filled a line. */

@@ -103,8 +103,14 @@ final class LooseItems {
         }
     }
 
+    /** Has the lines of plain text that end with a comma lead their items in; behind any other, a dash may be that of a wrapped sentence. */
+    static void leadInByCommas(List<String> lines) {
+        for (int at = 0; at < lines.size(); at++)
+            if (lines.get(at).endsWith(",") && BlockMarks.indent(lines.get(at)) == 0) leadItemsIn(lines, at);
+    }
+
     /** Ends the line {@code at} with a colon where it is {@linkplain #isOpenBeforeItems open}. */
-    static void leadItemsIn(List<String> lines, int at) {
+    private static void leadItemsIn(List<String> lines, int at) {
         if (lines.get(at).length() <= LONGEST_LINE && isOpenBeforeItems(lines, at))
             lines.set(at, Texts.withoutClosing(lines.get(at), ", \t") + ":");
     }
@@ -118,10 +124,17 @@ final class LooseItems {
                 || BlockMarks.listMark(line) > 0 && BlockMarks.indent(lines.get(next)) <= BlockMarks.indent(line) + 1
                 || BlockMarks.heading(line).isPresent()
                 || !BREAKS_OFF.matcher(line).find()) return false;
+        // "With best wishes," may have a name behind a dash
+        if (line.stripTrailing().endsWith(",") && !isAnItem(lines, BlockMarks.behindBlank(lines, next + 1)))
+            return false;
         String item = Suppositions.words(lines.get(next));
         return item.endsWith(",")
                 || item.endsWith(";")
                 || !item.isEmpty() && Character.isLowerCase(item.charAt(0)) && !Assertion.states(item);
+    }
+
+    private static boolean isAnItem(List<String> lines, int at) {
+        return at < lines.size() && BlockMarks.listMark(lines.get(at)) > 0;
     }
 
     /** A numbered step leads in the command right below it, with a colon or without: under its heading alone that would not say what it is for. */

@@ -98,9 +98,8 @@ final class PlainPassages {
                 hasTerms ? lines.stream().map(PlainPassages::withoutTabs).toList() : lines);
         this.title = hasTerms ? FileTitle.of(uri) : FileTitle.ofANote(uri, this.lines);
         if (!manual) IndentedSections.ofText(this.lines, restructured, sections);
-        if (!manual) LetteredItems.mark(this.lines, 0);
-        for (int at = 0; !hasTerms && at < this.lines.size(); at++)
-            if (!this.lines.get(at).isBlank()) LooseItems.leadItemsIn(this.lines, at);
+        if (!manual && !restructured) LetteredItems.mark(this.lines, 0);
+        if (!hasTerms) LooseItems.leadInByCommas(this.lines);
         if (!hasTerms) CrampedItems.part(this.lines, 0);
         Suppositions.mark(this.lines, 0);
         this.margin = manual && !restructured ? marginOfManual(lines) : hasTerms ? 0 : margin(lines);
@@ -399,7 +398,8 @@ final class PlainPassages {
 
     /** Reads the lines where they are a chat right below its day or its title. */
     private boolean chatBelowALine(int from, int to) {
-        List<Passage> messages = chat(from + 1, to);
+        // an indented line may be code, with its passwords
+        List<Passage> messages = indent(lines.get(from)) > 0 ? List.of() : chat(from + 1, to);
         if (!messages.isEmpty()) add(lines.get(from).strip(), from);
         return passages.addAll(messages);
     }
@@ -408,7 +408,7 @@ final class PlainPassages {
     private List<Passage> chat(int from, int to) {
         if (manual || from >= to) return List.of();
         boolean mayBeAnExample = indent(lines.get(from)) > 0 || leadsIn(BlockMarks.beforeBlank(lines, from) + 1);
-        boolean ofTheTalk = talks && LogLines.isWithoutTime(lines.get(from));
+        boolean ofTheTalk = talks && LogLines.areAllWithoutTime(lines.subList(from, to));
         if (mayBeAnExample && !ofTheTalk && to - from < ChatPassages.LONG_LOG) return List.of();
         Optional<List<String>> log = ofTheTalk
                 ? Optional.of(LogLines.stamped(lines.subList(from, to)))

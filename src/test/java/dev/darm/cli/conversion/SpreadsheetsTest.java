@@ -179,6 +179,13 @@ class SpreadsheetsTest {
     }
 
     @Test
+    void butOneThatNamesAPasswordIs() throws NotConverted {
+        assertThat(sheet("Site|Password|https://example.org/help\nShop|opensesame|https://example.org/shop")
+                        .markdown())
+                .doesNotContain("opensesame");
+    }
+
+    @Test
     void aFormInATextHasNoHead() throws Exception {
         String row = "<table:table-row><table:table-cell><text:p>%s</text:p></table:table-cell>"
                 + "<table:table-cell><text:p>%s</text:p></table:table-cell></table:table-row>";

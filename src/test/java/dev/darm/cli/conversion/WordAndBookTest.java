@@ -147,8 +147,8 @@ class WordAndBookTest {
                 "<w:p><w:pPr><w:rPr><w:del/></w:rPr></w:pPr>%s<w:del><w:r><w:delText>smoke.</w:delText></w:r></w:del></w:p>";
 
         assertThat(word(open.formatted(run("Guests may not ")) + "<w:bookmarkEnd/>" + open.formatted("")
-                        + paragraph("", run("park here.")) + open.formatted(run("Ask."))))
-                .isEqualTo("Guests may not park here.\n\nAsk.");
+                        + paragraph("", run("park here.")) + open.formatted(run("Ask.")) + paragraph("", run("Pay."))))
+                .isEqualTo("Guests may not park here.\n\nAsk.\n\nPay.");
     }
 
     @Test

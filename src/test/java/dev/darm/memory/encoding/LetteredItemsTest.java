@@ -14,23 +14,26 @@ class LetteredItemsTest {
 
     @ParameterizedTest
     @CsvSource({"a.md, a), b), 1", "a.md, (a), (b), 2", "a.md, i., ii., 1", "a.txt, a., b., 2", "a.txt, (i), (ii), 1"})
-    void itemsThatCountByLettersAreReadAsThoseWithDashes(String name, String first, String second, int below) {
+    void itemsThatCountByLettersKeepWhatLeadsThemIn(String name, String first, String second, int below) {
         String rules = "Members must not:\n\n%s leave bicycles in the hall,%s%s wash clothes after ten.\n";
 
         assertThat(ReadClaims.placed(name, rules.formatted(first, "\n".repeat(below), second)))
-                .isEqualTo(ReadClaims.placed(name, rules.formatted("-", "\n".repeat(below), "-")))
-                .isNotEmpty()
+                .anyMatch(claim -> claim.contains("bicycles"))
+                .anyMatch(claim -> claim.contains("clothes"))
                 .allMatch(claim -> claim.contains("must not"));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "a) stands alone.\n\nA paragraph follows.\n\nb) is of another list.",
+                "Rules:\n\na) stands alone.\n\nA paragraph follows.\n\nb) is of another list.",
                 "Guests may stay if\n(a) a member is present, and\n(b) they have paid.",
                 "```\na) one\nb) two\n```",
                 "i. d. R. ist das Tor zu.\nii. Vers",
                 "(1) Its tasks are:\na) sport,\nb) music.\n(2) It keeps out of politics.",
+                "Which fuel does it burn?\n\na) It burns oil.\nb) It burns gas.",
+                "If a member:\n(a) smokes; or\n(b) lights a fire,\nthe board may expel them.",
+                "Keys:\na) add\nb) delete\nq) quit",
                 "b) two\nc) three"
             })
     void otherLinesStayAsTheyAre(String text) {
@@ -48,6 +51,20 @@ class LetteredItemsTest {
                         name, "Es ist nicht gestattet,\n\n- Räder im Flur abzustellen,\n- nach 22 Uhr zu waschen.\n"))
                 .isNotEmpty()
                 .allMatch(claim -> claim.contains("nicht gestattet") && claim.matches(".*(?:Flur|waschen).*"));
+    }
+
+    @Test
+    void aLetterThatIsCitedStays() {
+        assertThat(ReadClaims.texts(
+                        "a.md",
+                        "Two motions were put:\n\n(a) The fee rises to 90 euros.\n(b) The gate is locked at ten.\n"))
+                .contains("(a) The fee rises to 90 euros.");
+    }
+
+    @Test
+    void namesInGermanQuotesJoinNoSentences() {
+        assertThat(ReadClaims.texts("a.md", "Das Boot »Möwe« Baujahr 1970 ist rot. Das Boot »Adler« ist blau.\n"))
+                .hasSize(2);
     }
 
     @Test

@@ -135,7 +135,7 @@ class LogLinesTest {
 
         assertThat(ReadClaims.texts(
                         "a.txt",
-                        "The club has two boats.\n\nFrom the channel\n" + turns.repeat(4)
+                        "The club has two boats.\n\nFrom the channel\n" + turns.repeat(9)
                                 + "\nLater:\n\n<olaf> the oil is in the shed\n"))
                 .contains(
                         "The club has two boats.",
@@ -157,6 +157,7 @@ class LogLinesTest {
     @ValueSource(
             strings = {
                 "<file> the file that I read\n<from> its first line\n<to> its last\n<tab> a width\n<out> a name\n<err> another",
+                "<host> is where you log in\n<port> is what you dial\n<host> may be a list\n<port> may be a range\n<host> must exist\n<port> defaults to 22",
                 "<li> I mix clay </li>\n<dt> I dry it </dt>\n<li> I fire it </li>\n<dt> I wait </dt>\n<li> I glaze </li>\n<li> I sell </li>",
                 "<info> joined my-wifi\n<warn> my-wifi is slow\n<info> link down\n<info> link up\n<warn> link slow\n<info> link down",
                 "19:00:01 cron: start\n19:00:02 kernel: I/O error\n19:00:03 cron: end\n19:00:04 cron: start\n19:00:05 kernel: up\n19:00:06 cron: end"
