@@ -21,6 +21,9 @@ public final class CommandSilence {
      */
     static final Duration LONGEST = Duration.ofSeconds(6);
 
+    /** The property of a process whose output another command reads, which gives the signs of life for both. */
+    public static final String UNWATCHED = "darm.unwatched";
+
     /** After so long without a request the next one begins another wait. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -53,6 +56,7 @@ public final class CommandSilence {
 
     /** From now on a line on standard error ends each silence of this process that is too long, also that before its first line. */
     public static void watch() {
+        if (Boolean.getBoolean(UNWATCHED)) return;
         OF_THIS_PROCESS.starting(true);
         Long launched = Long.getLong("darm.launched");
         if (launched != null)

@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import dev.darm.cli.deployment.CommandSilence;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class OwnJvm {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> !option.contains("jdwp"))
                 .forEach(command::add);
+        command.add("-D" + CommandSilence.UNWATCHED + "=true");
         String classes = System.getProperty("java.class.path");
         // with an agent the JVM appends the agent's jar to the path of the one that it runs
         String first = classes.split(System.getProperty("path.separator"), 2)[0];
