@@ -391,7 +391,9 @@ class DocumentReaderTest {
         Reading reading = DocumentReader.read(markdown ? "a.md" : "a.txt", text.getBytes(StandardCharsets.UTF_8), NOW);
 
         if (reading instanceof Readable readable) {
-            int last = 1 + (int) text.chars().filter(c -> c == '\n').count();
+            // a text without line feeds has the line ends of old Macs
+            char end = text.indexOf('\n') < 0 ? '\r' : '\n';
+            int last = 1 + (int) text.chars().filter(c -> c == end).count();
             assertThat(readable.parts().getFirst().passages())
                     .allMatch(passage -> passage.firstLine() >= 1
                             && passage.firstLine() <= last
