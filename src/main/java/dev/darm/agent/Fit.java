@@ -306,8 +306,9 @@ final class Fit {
 
     /** Statutes name nobody, whatever they write with a capital: "5.2 Treasurer: The Treasurer shall keep the books of the Club." */
     private boolean laysDownItsDuty(String text) {
+        if (role.isEmpty()) return false;
         Matcher duty = LAID_DOWN.matcher(text);
-        if (role.isEmpty() || !duty.lookingAt() || !duty.group("role").equalsIgnoreCase(role)) return false;
+        if (!duty.lookingAt() || !duty.group("role").equalsIgnoreCase(role)) return false;
         String title = duty.group("title") == null ? "" : lower(duty.group("title"));
         return title.replaceAll("(?:\\p{L}+ )?" + Pattern.quote(role), "")
                 .chars()
@@ -421,10 +422,8 @@ final class Fit {
         String text = candidate.claim().text();
         if (goesTheOtherWay(text) || isOnItsDeputy(text) || laysDownItsDuty(text)) return -1;
         if (kinds.asksForAWay()) return does(candidate);
-        if (tellsTheDoing(candidate.claim().text())
-                || acronym.filter(one -> one.isSpeltOutIn(candidate.claim().text()))
-                        .isPresent()) return 1;
-        return definition ? defines(candidate.claim().text()) : 0;
+        if (tellsTheDoing(text) || acronym.filter(one -> one.isSpeltOutIn(text)).isPresent()) return 1;
+        return definition ? defines(text) : 0;
     }
 
     /** Whether the question is "What does Ada do?", and {@code text} is like "Ada keeps bees". */

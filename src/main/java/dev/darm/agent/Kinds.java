@@ -140,19 +140,20 @@ final class Kinds {
     static Kinds askedFor(Question question) {
         String text = question.text().toLowerCase(Locale.ROOT);
         boolean asksForAWay = asksForAWay(text);
+        boolean asksForACost = COST_ASKED.matcher(text).find();
         return new Kinds(
                 question.language(),
                 Set.copyOf(Texts.lowerCaseWords(text)),
                 asksForAWay,
-                COST_ASKED.matcher(text).find(),
-                asksForAWay ? Optional.of(Kind.WAY) : kind(text));
+                asksForACost,
+                asksForAWay ? Optional.of(Kind.WAY) : kind(text, asksForACost));
     }
 
-    private static Optional<Kind> kind(String text) {
+    private static Optional<Kind> kind(String text, boolean asksForACost) {
         if (YEAR_ASKED.matcher(text).find()) return Optional.of(Kind.YEAR);
         if (AGE_ASKED.matcher(text).find()) return Optional.of(Kind.AGE);
         if (TIME_ASKED.matcher(WHEN_SO.matcher(text).replaceFirst("$1 ")).find()) return Optional.of(Kind.TIME);
-        if (NUMBER_ASKED.matcher(text).find() || COST_ASKED.matcher(text).find()) return Optional.of(Kind.NUMBER);
+        if (asksForACost || NUMBER_ASKED.matcher(text).find()) return Optional.of(Kind.NUMBER);
         if (PLACE_ASKED.matcher(text).find()) return Optional.of(Kind.PLACE);
         return NAME_ASKED.matcher(text).find() ? Optional.of(Kind.NAME) : Optional.empty();
     }

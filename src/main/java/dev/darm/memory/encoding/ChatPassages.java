@@ -191,6 +191,7 @@ final class ChatPassages {
 
     /** The lines of a paragraph among others that is a chat, without the tags by which a page colours a log and the escapes of Markdown; empty where it is none. */
     static Optional<List<String>> pasted(List<String> lines) {
+        if (lines.size() < FEWEST) return Optional.empty();
         boolean markedUp = lines.getFirst().startsWith("<")
                 || lines.getFirst().endsWith("\\")
                 || lines.stream().anyMatch(line -> line.contains(" \\<") || line.contains(" &lt;"));

@@ -207,6 +207,7 @@ public final class Topic {
 
     /** "The router" is "the old Orrby router" when a question before named that one. */
     private static String withModifiers(String question, List<String> before) {
+        if (namesACompound(question)) return question;
         Matcher the = THE.matcher(question);
         while (the.find()) {
             String noun = the.group(1).toLowerCase(Locale.ROOT);
@@ -216,7 +217,6 @@ public final class Topic {
                     && question.charAt(end) == ' '
                     && Character.isUpperCase(question.charAt(end + 1));
             if (goesOn
-                    || namesACompound(question)
                     || SAYS_WHICH
                             .matcher(question)
                             .region(end, question.length())
