@@ -43,8 +43,13 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     /** Asks another node for the readings of its clocks; {@code ticket} comes back with the answer. */
     public record Ask(long ticket, ActorRef<Reads> replyTo) implements Command, WireMessage {}
 
+    /** As {@link Ask}, but only a node answers whose time is confirmed and is that of its machine. It is asked only where clocks differ. */
+    public record AskConfirmed(long ticket, ActorRef<Reads> replyTo) implements Command, WireMessage {}
+
     /** The readings of two clocks of {@code node}, in milliseconds since 1970: the machine's, and the one that the node goes by. */
     public record Reads(long ticket, String node, long machineMillis, long steadyMillis) implements WireMessage {}
+
+    private record Asked(String node, boolean ifConfirmed) {}
 
     private record Heard(Reads reads) implements Command {}
 
@@ -81,11 +86,14 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
     private final PeerGroup<Command> peers;
 
     /** Who was asked in this round, by a number that only the asked node is told: nobody answers in another's name. */
-    private final Map<Long, String> asked = new HashMap<>();
+    private final Map<Long, Asked> asked = new HashMap<>();
 
     private Deadline next = Deadline.PASSED;
     private long round;
     private boolean jumped;
+
+    /** Whether this round asks for confirmations too. */
+    private boolean thorough;
 
     /**
      * @param nodes how many the deployment has
@@ -133,15 +141,14 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Ask(long ticket, ActorRef<Reads> replyTo) ->
-                replyTo.tell(new Reads(
-                        ticket,
-                        node,
-                        clock.machine().toEpochMilli(),
-                        clock.now().toEpochMilli()));
+            case Ask(long ticket, ActorRef<Reads> replyTo) -> replyTo.tell(reads(ticket));
+            case AskConfirmed(long ticket, ActorRef<Reads> replyTo) -> {
+                if (clocks.isConfirmed() && !clock.isFarFromItsMachine()) replyTo.tell(reads(ticket));
+            }
             case Heard(Reads reads) -> {
-                String from = asked.remove(reads.ticket());
-                if (from != null) readings.put(from, offsets(reads));
+                Asked from = asked.remove(reads.ticket());
+                if (from != null && from.ifConfirmed()) readings.put(from.node(), offsets(reads, true));
+                else if (from != null) readings.putIfAbsent(from.node(), offsets(reads, false));
                 // documents wait for it
                 if (from != null && asked.isEmpty() && clock.isInDoubt() && readings.size() + 1 >= witnesses) {
                     round++;
@@ -150,7 +157,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             }
             case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
                 if (!peers.are(now).isEmpty()) next = Deadline.PASSED;
-                if (clock.isInDoubt() && next.isOver(world.elapsed())) ask();
+                if (clock.isInDoubt() && next.isOver(world.elapsed())) ask(false);
             }
             case Alone() -> clock.doubt(false);
             case Tick() -> onTick();
@@ -174,28 +181,41 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             next = Deadline.PASSED;
         }
         jumped = now;
-        if (next.isOver(world.elapsed())) ask();
+        if (next.isOver(world.elapsed())) ask(false);
     }
 
-    private void ask() {
+    private Reads reads(long ticket) {
+        return new Reads(
+                ticket, node, clock.machine().toEpochMilli(), clock.now().toEpochMilli());
+    }
+
+    private void ask(boolean forConfirmations) {
         round++;
+        thorough = forConfirmations;
         next = Deadline.after(world.elapsed(), jumped || clock.isInDoubt() ? AFTER_A_JUMP : EVERY);
         readings.clear();
         asked.clear();
         for (String peer : peers.names()) {
             if (peer.equals(node)) continue;
-            long ticket = ByteBuffer.wrap(world.secret(Long.BYTES)).getLong();
-            asked.put(ticket, peer);
-            peers.tell(peer, new Ask(ticket, heard));
+            peers.tell(peer, new Ask(ticket(new Asked(peer, false)), heard));
+            if (thorough) peers.tell(peer, new AskConfirmed(ticket(new Asked(peer, true)), heard));
         }
         timers.startSingleTimer(new RoundOver(round), ROUND);
     }
 
+    private long ticket(Asked of) {
+        long ticket = ByteBuffer.wrap(world.secret(Long.BYTES)).getLong();
+        asked.put(ticket, of);
+        return ticket;
+    }
+
     /** An answer is as old as its way back, which is less than a {@link #ROUND}: near enough. */
-    private Reading offsets(Reads reads) {
+    private Reading offsets(Reads reads, boolean confirmed) {
         long now = clock.now().toEpochMilli();
         return new Reading(
-                Duration.ofMillis(reads.machineMillis() - now), Duration.ofMillis(reads.steadyMillis() - now));
+                Duration.ofMillis(reads.machineMillis() - now),
+                Duration.ofMillis(reads.steadyMillis() - now),
+                confirmed);
     }
 
     private void conclude() {
@@ -203,6 +223,10 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
         asked.clear();
         Instant now = clock.now();
         readings.put(node, new Reading(Duration.between(now, clock.machine()), Duration.ZERO));
+        if (!thorough && clocks.needsConfirmations(readings.values())) {
+            ask(true);
+            return;
+        }
         Optional<Duration> offset = clocks.judge(readings.values(), now, clock.past(), world.elapsed());
         clock.bePatient(clocks.isPatient());
         if (offset.isEmpty() && !clock.isDisputed())
@@ -219,7 +243,7 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             getContext()
                     .getLog()
                     .warn(
-                            "this node went by {}; it goes by {} now, as most of {} do. This machine's clock reads {}",
+                            "this node went by {}; it goes by {} now, after it compared the clocks of {}. This machine's clock reads {}",
                             now,
                             now.plus(offset.get()),
                             readings.keySet(),

@@ -13,6 +13,11 @@ public final class NodeWire implements WireTypes {
 
     @Override
     public List<Class<?>> classes() {
-        return List.of(ClockWatch.Ask.class, ClockWatch.Reads.class, TauTuner.Proposed.class, TauTuner.Signed.class);
+        return List.of(
+                ClockWatch.Ask.class,
+                ClockWatch.Reads.class,
+                TauTuner.Proposed.class,
+                TauTuner.Signed.class,
+                ClockWatch.AskConfirmed.class);
     }
 }

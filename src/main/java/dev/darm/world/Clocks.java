@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,12 +20,21 @@ import java.util.function.Predicate;
  *
  * <p>All this counts the nodes that answer. But it takes more than half of the deployment to set a node back behind what it knows to have happened: two machines
  * that lost their power together are behind alike, and may be the first that it meets. So it does to take a node ahead of a time that
- * most of the deployment have gone by.
+ * most of the deployment have gone by. And while no time has most of the deployment, a node that has just started goes back to one that
+ * had them: a document that it dated too late would override the edits of all that time.
  */
 public final class Clocks {
 
-    /** The clocks of one node, each by how much it is ahead of the steady clock of the node that asks. */
-    public record Reading(Duration machine, Duration steady) {}
+    /**
+     * The clocks of one node, each by how much it is ahead of the steady clock of the node that asks.
+     *
+     * @param confirmed whether that node says that its time {@linkplain Clocks#isConfirmed is confirmed}
+     */
+    public record Reading(Duration machine, Duration steady, boolean confirmed) {
+        public Reading(Duration machine, Duration steady) {
+            this(machine, steady, false);
+        }
+    }
 
     public static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -37,7 +47,6 @@ public final class Clocks {
     private Deadline patience = Deadline.NEVER;
     private boolean patient;
 
-    /** Whether more than half of the deployment have gone by one time with this node. */
     private boolean confirmed;
 
     /** @param nodes how many the deployment has */
@@ -65,9 +74,43 @@ public final class Clocks {
                         readings.stream().map(Reading::steady).toList(), furthestBack)
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
         patient = false;
-        confirmed |= middle(readings.stream().map(Reading::steady).toList(), nodes / 2 + 1)
+        confirmed |= mostOfTheDeploymentAgree(readings);
+        return earlierAndConfirmed(readings, now, past)
+                .or(() -> weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset)));
+    }
+
+    /** Whether more than half of the deployment have gone by one time with this node, since its start. */
+    public boolean isConfirmed() {
+        return confirmed;
+    }
+
+    /** Whether the verdict on these readings may depend on which of them are {@linkplain Reading#confirmed confirmed}. */
+    public boolean needsConfirmations(Collection<Reading> readings) {
+        return !confirmed
+                && !mostOfTheDeploymentAgree(readings)
+                && readings.stream()
+                        .anyMatch(one -> readings.stream()
+                                .anyMatch(
+                                        other -> SteadyClock.isJump(one.steady().minus(other.steady()))));
+    }
+
+    private boolean mostOfTheDeploymentAgree(Collection<Reading> readings) {
+        return middle(readings.stream().map(Reading::steady).toList(), nodes / 2 + 1)
                 .isPresent();
-        return weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset));
+    }
+
+    /**
+     * The latest confirmed time of others, unless it is later than this node's. Nobody can check such a word, so it leads neither ahead nor behind the
+     * last block: the most that a liar gets is a fleet that is late until it believes its machines.
+     */
+    private Optional<Duration> earlierAndConfirmed(Collection<Reading> readings, Instant now, Instant past) {
+        if (confirmed || !past.isAfter(EARLIEST)) return Optional.empty();
+        return readings.stream()
+                .filter(Reading::confirmed)
+                .map(Reading::steady)
+                .max(Comparator.naturalOrder())
+                .filter(offset -> offset.compareTo(SteadyClock.JUMP) <= 0)
+                .filter(offset -> now.plus(offset).isAfter(past.minus(SteadyClock.HARMLESS)));
     }
 
     /** The offset of most nodes, or that of most machines where it has lasted. */

@@ -91,6 +91,11 @@ public final class SteadyClock {
         return jumped;
     }
 
+    /** Whether the machine's clock is so far from {@link #now} that somebody is told. */
+    public synchronized boolean isFarFromItsMachine() {
+        return Duration.between(now(), machine()).abs().compareTo(HARMLESS) > 0;
+    }
+
     /** Sets the time by {@code offset}; the other nodes agree with that. */
     public synchronized void set(Duration offset) {
         then = then.plus(offset);
@@ -144,7 +149,7 @@ public final class SteadyClock {
             return Optional.of(
                     "the clocks of the nodes tell different times, and none has a majority; this node goes by %s, and claims may not be agreed on: set them right"
                             .formatted(now.truncatedTo(ChronoUnit.SECONDS)));
-        if (Duration.between(now, read).abs().compareTo(HARMLESS) <= 0) return Optional.empty();
+        if (!isFarFromItsMachine()) return Optional.empty();
         return Optional.of("the clock of its machine reads %s, and the node goes by %s: %s"
                 .formatted(
                         read.truncatedTo(ChronoUnit.SECONDS),

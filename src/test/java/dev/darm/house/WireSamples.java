@@ -145,6 +145,7 @@ final class WireSamples {
         all.add(new ClockWatch.Ask(3, anyone.unsafeUpcast()));
         all.add(new TauTuner.Proposed("beta", payload(6)));
         all.add(new TauTuner.Signed("beta", payload(7)));
+        all.add(new ClockWatch.AskConfirmed(3, anyone.unsafeUpcast()));
         all.add(new ClockWatch.Reads(3, "beta", TIME.toEpochMilli(), TIME.toEpochMilli() + 1));
         return all;
     }

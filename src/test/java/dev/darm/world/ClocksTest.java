@@ -91,6 +91,50 @@ class ClocksTest {
         assertThat(after(Duration.ofHours(1), RIGHT, set, set)).isEmpty();
     }
 
+    private static Reading confirmed(Duration offset) {
+        return new Reading(offset, offset, true);
+    }
+
+    private Optional<Duration> withLastBlock(Instant past, Reading... readings) {
+        return clocks.judge(List.of(readings), NOW, past, Instant.EPOCH);
+    }
+
+    @Test
+    void twoThatStartedAheadGoBackToATimeThatMostWentBy() {
+        Reading ranOn = confirmed(YEAR.negated());
+        Instant lately = NOW.minus(YEAR).minusSeconds(100);
+
+        assertThat(clocks.needsConfirmations(List.of(RIGHT, RIGHT, ranOn))).isTrue();
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, ranOn)).contains(YEAR.negated());
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, ranOn, ranOn)).contains(YEAR.negated());
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, RIGHT, ranOn))
+                .as("most of the deployment")
+                .contains(Duration.ZERO);
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, ranOn))
+                .as("confirmed itself")
+                .contains(Duration.ZERO);
+    }
+
+    @Test
+    void oneWordThatATimeIsConfirmedLeadsNeitherAheadNorBehindTheLastBlockNorPastAnother() {
+        Instant lately = NOW.minus(Duration.ofDays(2));
+        Duration day = Duration.ofDays(-1);
+
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, confirmed(YEAR))).contains(Duration.ZERO);
+        assertThat(withLastBlock(lately, RIGHT, RIGHT, confirmed(YEAR.negated())))
+                .contains(Duration.ZERO);
+        assertThat(withLastBlock(Instant.EPOCH, RIGHT, RIGHT, confirmed(day))).contains(Duration.ZERO);
+        assertThat(withLastBlock(lately, RIGHT, confirmed(Duration.ZERO), confirmed(day)))
+                .contains(Duration.ZERO);
+    }
+
+    @Test
+    void nobodyIsAskedTwiceWhereClocksAgree() {
+        assertThat(clocks.needsConfirmations(List.of(RIGHT, RIGHT))).isFalse();
+        assertThat(clocks.needsConfirmations(List.of(RIGHT, RIGHT, RIGHT, new Reading(YEAR, YEAR))))
+                .isFalse();
+    }
+
     @Test
     void halfOfTheNodesIsNoMajority() {
         Reading other = new Reading(YEAR, YEAR);
