@@ -443,7 +443,7 @@ class ConsoleIT {
         page.open(link, PHONE);
 
         shows(page, "The link has filled in the token of ines@home.");
-        assertThat(page.value("location.hash").asText()).isEqualTo("#documents");
+        assertThat(page.value("location.hash").asText()).isEqualTo("#overview");
         assertThat(page.value("sessionStorage.length").asInt()).isZero();
         page.value("document.querySelector('#door-form button').click()");
         shows(page, "Log out");
@@ -504,6 +504,38 @@ class ConsoleIT {
                                 "(() => { const at = document.querySelector('#reader form button').getBoundingClientRect(); return document.elementFromPoint(at.x + 5, at.y + 5)?.innerText; })()")
                         .asText())
                 .isEqualTo("Close");
+    }
+
+    @Test
+    void aTableIsShownAsOneAndBackLeadsFromItToTheAnswer() throws Exception {
+        cluster.learn(
+                0,
+                "club/boats.md",
+                "# Boats\n\n| Boat | Berth | Keeper |\n|---|---|---|\n| Heron | 4 | Ulla |\n| Grebe | 17 | Piet |\n");
+        Browser page = page("overview", PHONE);
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            page.value(
+                    "document.querySelector('#question').value = 'Which berth has Grebe?', document.querySelector('form.ask button').click()");
+            await().atMost(PATIENCE).until(() -> !page.text().contains("Asking"));
+            assertThat(page.text()).contains("Good answer");
+        });
+        page.value("document.querySelector('main button.link').click()");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value("document.querySelector('#reader tr.marked')?.innerText")
+                                .asText())
+                        .contains("Grebe", "17")
+                        .doesNotContain("|"));
+        assertThat(page.value("document.querySelector('#reader-title').innerText")
+                        .asText())
+                .isEqualTo("boats.md");
+        page.screenshot(pictures().resolve("table-in-a-source.png"));
+        page.value("history.back()");
+
+        await().atMost(PATIENCE)
+                .until(() ->
+                        !page.value("document.querySelector('#reader').open").asBoolean());
+        shows(page, "Grebe", "Good answer");
     }
 
     @Test

@@ -107,7 +107,7 @@ function openDoor() {
 function followLink() {
   const linked = location.hash.startsWith("#login?") && new URLSearchParams(location.hash.slice("#login?".length)).get("token");
   if (!linked) return;
-  history.replaceState(null, "", location.pathname + "#documents");
+  history.replaceState(null, "", location.pathname + "#overview");
   openDoor();
   $("token").value = linked;
   // no sentence of a stranger's stands in this dialog
@@ -597,6 +597,8 @@ document.querySelector(".skip").addEventListener("click", event => {
 });
 addEventListener("online", refresh);
 $("reader").addEventListener("click", event => { if (event.target === $("reader")) $("reader").close(); });
+$("reader").addEventListener("close", () => { if (history.state?.reader && !$("reader").open) history.back(); });
+addEventListener("popstate", () => { if (!history.state?.reader) $("reader").close(); });
 showLogin();
 go();
 listen();

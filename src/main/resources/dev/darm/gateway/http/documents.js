@@ -71,14 +71,31 @@ function placeOf(source, words, passages) {
   return now ? { passage: now.hash, line: now.line + now.text.slice(0, now.text.indexOf(words)).split("\n").length - 1 } : source;
 }
 
+const RULE = /^\s*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)*\|?\s*$/;
+const cellsOf = line => line.trim().replace(/^\||(?<!\\)\|$/g, "").split(/(?<!\\)\|/).map(cell => cell.trim().replaceAll("\\|", "|"));
+
+/** The `lines` of a table in Markdown, from its head on, with the row at `marked` marked; on a phone each row is a card. */
+function tableOf(lines, marked) {
+  const head = cellsOf(lines[0]);
+  return h("div", { class: "scroll" }, h("table", { class: "cards" }, h("thead", {}, h("tr", {}, head.map(name => h("th", {}, name)))),
+    h("tbody", {}, lines.map((line, at) => at < 2 ? "" : h("tr", at === marked ? { class: "marked", "data-line": line } : {},
+      cellsOf(line).map((cell, column) => h("td", { "data-head": head[column] || undefined }, cell)))))));
+}
+
+const markInReader = () => $("reader-text").querySelector("mark, .marked");
+
 /** A passage; the line from which a claim was read is marked in it. */
 function passageText(passage, source) {
   // what somebody told is one line, whose own lines are parted by another sign
   const text = passage.text.replaceAll("\u2028", "\n");
   const look = { class: isCode(passage) ? "passage code" : "passage" };
-  if (passage.hash !== source.passage) return h("div", look, text);
   const lines = text.split("\n");
   const at = source.line - passage.line;
+  if (!isCode(passage) && text === passage.text && lines.length > 2 && RULE.test(lines[1]) && lines.every(line => line.includes("|"))) {
+    const table = tableOf(unplaced(passage).split("\n"), passage.hash === source.passage ? at : -1);
+    return h(passage.hash === source.passage && !table.querySelector(".marked") ? "mark" : "div", look, table);
+  }
+  if (passage.hash !== source.passage) return h("div", look, text);
   if (at < 0 || at >= lines.length || text !== passage.text) return h("mark", look, text);
   return h("div", look, lines.slice(0, at).join("\n"), h("mark", {}, lines[at]), lines.slice(at + 1).join("\n"));
 }
@@ -86,9 +103,13 @@ function passageText(passage, source) {
 /** Opens a document at the passage that says `words`. */
 async function read(source, words) {
   const { uri } = source;
-  $("reader-title").textContent = toldBy(uri) ?? uri;
+  const [, folder, name] = toldBy(uri) ? [, "", toldBy(uri)] : uri.match(/^([^#]*\/(?=[^#]))?(.*)$/s);
+  $("reader-title").replaceChildren(name);
+  $("reader-folder").textContent = folder ? "in " + folder : "";
   $("reader-text").replaceChildren(dim("Reading …"));
   if (!$("reader").open) $("reader").showModal();
+  // "back" is how one closes it on a phone, and must not leave the page with the answer
+  if (!history.state?.reader) history.pushState({ reader: true }, "");
   await during(null, $("reader-text"), async () => {
     const whole = await call("documents/text?" + query({ uri }));
     const passages = readOnce(whole.passages);
@@ -104,7 +125,7 @@ async function read(source, words) {
       return [...title, passageText(passage, place)];
     });
     $("reader-text").replaceChildren(...(parts.length ? [...parts, readerActions(whole)] : [dim("This document says nothing any longer.")]));
-    $("reader-text").querySelector("mark")?.scrollIntoView({ block: "center" });
+    markInReader()?.scrollIntoView({ block: "center" });
   });
 }
 
@@ -117,7 +138,7 @@ function readerActions(whole) {
   const text = told ? undefined : writtenOut(whole);
   const edit = text === undefined ? "" : h("button", { class: "plain", type: "button", onclick: () => {
     $("reader").close();
-    const line = $("reader-text").querySelector("mark")?.textContent ?? "";
+    const line = markInReader()?.dataset.line ?? markInReader()?.textContent ?? "";
     draft = { uri, text, corrects: uri, at: line && text.indexOf(line) + line.length };
     if (location.hash === "#documents") go();
     else location.hash = "#documents";
