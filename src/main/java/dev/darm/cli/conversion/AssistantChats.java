@@ -51,6 +51,14 @@ final class AssistantChats {
     private static final Pattern INJECTED =
             Pattern.compile("\\s*+(?:<(?:environment_context|user_instructions)>|# AGENTS\\.md instructions)");
 
+    /** The notices, commands and their output that Claude Code puts into a turn of its user. */
+    private static final Pattern OF_THE_PROGRAM = Pattern.compile(
+            "(?sm)^[ \\t]*+(?:<(task-notification|system-reminder|command-(?:name|message|args)|local-command-\\w++|bash-\\w++|ide_\\w++)>.*?(?:</\\1>|\\z)"
+                    + "|\\[Request interrupted by user[^]]{0,40}])");
+
+    /** The marks of a record that has the role of the user, and that the program wrote. */
+    private static final List<String> NOT_TYPED = List.of("isMeta", "isCompactSummary", "isSidechain");
+
     /** The names under which Claude attaches a long text that was pasted, and so is part of the turn. */
     private static final Pattern PASTED = Pattern.compile("(?:paste(?:-\\d{1,3})?\\.txt)?");
 
@@ -172,12 +180,24 @@ final class AssistantChats {
                 .filter(words -> !words.isBlank())
                 .findFirst()
                 .orElse("");
+        if (USERS.contains(role)) {
+            if (NOT_TYPED.stream().anyMatch(mark -> record.path(mark).asBoolean())) return Optional.empty();
+            if (record.has("sessionId")) text = typed(text);
+        }
         for (JsonNode attached : message.path("attachments"))
             if (PASTED.matcher(attached.path("file_name").asText("")).matches())
                 text = (text + "\n\n" + attached.path("extracted_content").asText("")).strip();
         return text.isEmpty() || INJECTED.matcher(text).lookingAt()
                 ? Optional.empty()
                 : Optional.of(new Turn(first(record, "uuid"), USERS.contains(role), text, day(record)));
+    }
+
+    /** {@code turn} without the words {@linkplain #OF_THE_PROGRAM of the program}, whose tags may follow one another in a line. */
+    private static String typed(String turn) {
+        return OF_THE_PROGRAM
+                .matcher(turn.replaceAll("(</(?:bash|command|local-command)-\\w++>)<", "$1\n<"))
+                .replaceAll("")
+                .strip();
     }
 
     private static String text(JsonNode content) {

@@ -55,9 +55,13 @@ final class CalendarMarkdown {
         this.calendar = all.getFirst();
         this.zones = new CalendarZones(all, own);
         for (VObject one : all)
-            if (one.first("RECURRENCE-ID").isPresent())
+            if (one.first("RECURRENCE-ID").isPresent()) {
+                // some programs copy the rule of the series into a change that holds for one day
+                if (!holdsOnwards(one))
+                    for (String rule : List.of("RRULE", "RDATE"))
+                        one.properties().removeAll(one.all(rule));
                 changes.computeIfAbsent(one.text("UID"), _ -> new ArrayList<>()).add(one);
-            else if (one.first("RRULE").isPresent())
+            } else if (one.first("RRULE").isPresent())
                 written(one, "DTSTART")
                         .filter(start -> start.timed() && !start.zone().equals(CalendarTime.UTC))
                         .findFirst()

@@ -132,7 +132,12 @@ final class ChatLines {
         if (text.isTextual()) words.append(text.asText());
         for (JsonNode part : text) {
             String piece = part.isTextual() ? part.asText() : part.path("text").asText();
-            if (!part.path("type").asText().equals("strikethrough")) words.append(piece);
+            switch (part.path("type").asText()) {
+                case "strikethrough" -> {}
+                case "blockquote" ->
+                    words.append("(quoted) \u201C").append(piece.strip()).append("\u201D ");
+                default -> words.append(piece);
+            }
         }
         // the "I" of a message is who wrote it, whoever has passed it on
         boolean forwarded = message.has("forwarded_from");

@@ -12,6 +12,8 @@ final class Formula {
     /** Not a product: 1/2n would be half of n. */
     private static final Pattern ONE_TERM = Pattern.compile("[\\p{N}.,]*|\\p{L}[\\p{L}\\p{N}.,]*|\\([^()]*\\)");
 
+    private static final String OVERLINE = "\u0305";
+
     private Formula() {}
 
     /** The text of {@code formula}, as it goes behind {@code before}. */
@@ -27,8 +29,21 @@ final class Formula {
         return switch (part.normalName()) {
             case "m:t", "w:t", "mtext" -> part.wholeText();
             case "mi", "mn", "mo" -> part.text();
-            case "m:f" -> term(named(part, "m:num")) + "/" + term(named(part, "m:den"));
-            case "mfrac" -> term(child(part, 0)) + "/" + term(child(part, 1));
+            case "m:f" ->
+                stacked(
+                        named(part, "m:num"),
+                        named(part, "m:den"),
+                        !sign(part, "m:type", "").equals("noBar"));
+            case "mfrac" ->
+                stacked(
+                        child(part, 0),
+                        child(part, 1),
+                        !part.attr("linethickness").matches("0+(?:\\.0+)?[a-z]*"));
+            case "m:bar" ->
+                sign(part, "m:pos", "bot").equals("top") ? accented(named(part, "m:e"), OVERLINE) : named(part, "m:e");
+            case "m:acc" -> accented(named(part, "m:e"), sign(part, "m:chr", "\u0302"));
+            case "m:borderbox" -> isStruck(part) ? "" : named(part, "m:e");
+            case "menclose" -> part.attr("notation").contains("strike") ? "" : all(part);
             case "m:ssup" -> raised(named(part, "m:e"), named(part, "m:sup"));
             case "msup" -> raised(child(part, 0), child(part, 1));
             case "m:ssub" -> lowered(named(part, "m:e"), named(part, "m:sub"));
@@ -80,6 +95,21 @@ final class Formula {
     private static String sign(Element part, String name, String usual) {
         Element given = part.selectFirst("> " + part.tagName().replace(':', '|') + "Pr > " + name.replace(':', '|'));
         return given == null ? usual : given.attr("m:val");
+    }
+
+    /** Without a bar it is no fraction, but a binomial coefficient or two lines. */
+    private static String stacked(String upper, String lower, boolean bar) {
+        return bar ? term(upper) + "/" + term(lower) : upper + ", " + lower;
+    }
+
+    private static String accented(String base, String accent) {
+        return (base.length() > 1 ? "(" + base + ")" : base) + accent;
+    }
+
+    private static boolean isStruck(Element box) {
+        return box.select("> m|borderBoxPr > *").stream()
+                .anyMatch(line -> line.tagName().startsWith("m:strike")
+                        && !line.attr("m:val").matches("0|false|off"));
     }
 
     private static String term(String text) {

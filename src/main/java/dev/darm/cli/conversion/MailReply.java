@@ -232,9 +232,14 @@ final class MailReply {
 
     /** Of a mail that passes another on, that one stays, below a heading that tells whose it is. */
     static void removeQuotes(Document page, Kind kind) {
-        page.select(QUOTES)
-                .not(":has(> .gmail_attr:matches((?i)-- (" + FORWARDED + ") --))")
-                .remove();
+        String passesOn = ":has(> .gmail_attr:matches((?i)-- (" + FORWARDED + ") --))";
+        // replies between the quotes stand within Gmail's frame around them, behind the line that leads them in
+        for (Element frame :
+                page.select("div.gmail_quote:has(> blockquote.gmail_quote)").not(passesOn)) {
+            while (!frame.childNode(0).nameIs("blockquote")) frame.childNode(0).remove();
+            frame.removeClass("gmail_quote");
+        }
+        page.select(QUOTES).not(passesOn).remove();
         page.select(".gmail_attr").forEach(fields -> {
             List<String> lines = fields.wholeText().lines().toList();
             fields.tagName("h2").text(origin(lines));

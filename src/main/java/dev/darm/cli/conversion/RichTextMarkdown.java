@@ -39,6 +39,9 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
     /** Edges of cells that lie so near each other are those of one column. */
     private static final int NEAR = 100;
 
+    /** The result of a field that nobody has changed. */
+    private static final int UNTOUCHED = 25;
+
     private static final String EDGE = "data-edge";
 
     private enum Look {
@@ -49,6 +52,8 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
         RAISED,
         /** The bullet or number of an item. */
         MARK,
+        /** An entry of a list to choose from. */
+        CHOICE,
         /** The table of fonts. */
         FONTS,
         /** In a font that draws other signs than its codes say. */
@@ -75,8 +80,12 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
 
     private int font;
     private boolean checkBox;
-    private boolean ticked;
-    private boolean tickSet;
+    private final List<String> choices = new ArrayList<>();
+
+    /** Of the open field: 1 where its box is ticked, or the place of the entry that is chosen. */
+    private int result;
+
+    private boolean resultSet;
     private boolean inTable;
     private int heading;
     private int level;
@@ -121,6 +130,7 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
             fonts.merge(font, written.replace(";", ""), String::concat);
             return;
         }
+        if (look.contains(Look.CHOICE) && !choices.isEmpty()) choices.add(choices.removeLast() + written);
         String text = SymbolFonts.shown(
                 look.contains(Look.SYMBOL) ? "Symbol" : look.contains(Look.DINGBATS) ? "Wingdings" : "", written);
         if (look.contains(Look.SKIPPED) || look.contains(Look.HIDDEN) || look.contains(Look.DELETED)) return;
@@ -167,21 +177,32 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
         set(Look.DINGBATS, name.equalsIgnoreCase("Wingdings"));
     }
 
-    /** A box to tick is a field whose result has no text. */
+    /** A box to tick and a list to choose from are fields whose result has no text. */
     private void field(Command command, int parameter) {
         switch (command) {
             case fftype -> {
                 checkBox = parameter == 1;
-                ticked = false;
-                tickSet = false;
+                choices.clear();
+                result = 0;
+                resultSet = false;
             }
             case ffres -> {
-                tickSet = parameter < 2;
-                if (tickSet) ticked = parameter == 1;
+                resultSet = parameter != UNTOUCHED;
+                if (resultSet) result = parameter;
             }
-            case ffdefres -> ticked = tickSet ? ticked : parameter == 1;
+            case ffdefres -> result = resultSet ? result : parameter;
+            case ffl -> {
+                look.add(Look.CHOICE);
+                choices.add("");
+            }
             case fldrslt -> {
-                if (checkBox) paragraph.appendText(ticked ? "\u2612 " : "\u2610 ");
+                if (checkBox) paragraph.appendText(result == 1 ? "\u2612 " : "\u2610 ");
+                else if (result >= 0 && result < choices.size()) {
+                    processString(choices.get(result));
+                    // some programs write it once more
+                    look.add(Look.SKIPPED);
+                }
+                choices.clear();
                 checkBox = false;
             }
             default -> {}

@@ -156,7 +156,7 @@ final class WordMarkdown {
                     != table) continue;
             boolean head = row.selectFirst("> w|trPr > w|tblHeader") != null;
             Element line = out.appendElement("tr");
-            int column = columns(row, "> w|trPr > w|gridBefore", 0);
+            int column = number(row, "> w|trPr > w|gridBefore", 0);
             for (int empty = 0; empty < column; empty++) line.appendElement(head ? "th" : "td");
             for (Element cell : row.select("> w|tc, > w|sdt > w|sdtContent > w|tc")) {
                 Element merged = cell.selectFirst("> w|tcPr > w|vMerge");
@@ -165,7 +165,7 @@ final class WordMarkdown {
                 Element put = goesOn && higher != null ? higher.clone() : new Element(head ? "th" : "td");
                 if (!goesOn) blocks(cell, put);
                 if (isBold(cell)) put.addClass(HtmlTable.BOLD);
-                int span = Math.max(1, columns(cell, "> w|tcPr > w|gridSpan", 1));
+                int span = Math.max(1, number(cell, "> w|tcPr > w|gridSpan", 1));
                 line.appendChild(put.attr("colspan", String.valueOf(span)));
                 above.put(column, put);
                 column += span;
@@ -181,8 +181,8 @@ final class WordMarkdown {
                         .allMatch(properties -> properties != null && on(properties, "w:b"));
     }
 
-    /** How many columns of the table's grid a property of {@code part} names. */
-    private static int columns(Element part, String property, int usual) {
+    /** The small number that a property of {@code part} names. */
+    private static int number(Element part, String property, int usual) {
         String count = part.select(property).attr("w:val");
         return count.matches("\\d{1,2}") ? Integer.parseInt(count) : usual;
     }
@@ -193,6 +193,7 @@ final class WordMarkdown {
             switch (element.tagName()) {
                 case "w:t" -> out.appendText(SymbolFonts.shown(font(from), element.wholeText()));
                 case "w:sym" -> out.appendText(symbol(element));
+                case "w:ffData" -> out.appendText(formField(element));
                 case "m:oMath" -> out.appendText(Formula.behind(out.wholeText(), element));
                 case "w:tab" -> out.appendText(" ");
                 case "w:noBreakHyphen" -> out.appendText("-");
@@ -214,6 +215,18 @@ final class WordMarkdown {
         }
     }
 
+    /** A box to tick and a list to choose from have no text of their own in the forms of Word before 2007, which later ones still write. */
+    private static String formField(Element data) {
+        Element box = data.selectFirst("> w|checkBox");
+        if (box != null)
+            return WordStyles.setting(box, "w:checked").orElseGet(() -> on(box, "w:default")) ? "\u2612 " : "\u2610 ";
+        Element list = data.selectFirst("> w|ddList");
+        if (list == null) return "";
+        List<Element> entries = list.select("> w|listEntry");
+        int chosen = number(list, "> w|result", number(list, "> w|default", 0));
+        return chosen < entries.size() ? entries.get(chosen).attr("w:val") : "";
+    }
+
     private static String font(Element run) {
         Element properties = run.firstElementChild();
         if (properties == null || !properties.tagName().equals("w:rPr")) return "";
@@ -231,14 +244,13 @@ final class WordMarkdown {
     }
 
     private void run(Element run, Element out) {
+        if (styles.isOn(run, "w:vanish")) return;
+        Element into = styles.isOn(run, "w:strike") || styles.isOn(run, "w:dstrike") ? goingOn(out, "s") : out;
         Element properties = run.selectFirst("> w|rPr");
         if (properties == null) {
-            inline(run, out);
+            inline(run, into);
             return;
         }
-        if (on(properties, "w:vanish")) return;
-        Element into = out;
-        if (on(properties, "w:strike") || on(properties, "w:dstrike")) into = goingOn(out, "s");
         if (WordStyles.value(properties, "w:vertAlign").equals("superscript")) into = into.appendElement("sup");
         boolean code = out.closest("pre") == null && styles.code(properties, "w:rStyle");
         inline(run, code ? goingOn(into, "code") : into);
@@ -251,9 +263,7 @@ final class WordMarkdown {
     }
 
     private static boolean on(Element properties, String name) {
-        for (Element property : properties.children())
-            if (property.tagName().equals(name)) return !property.attr("w:val").matches("0|false|off");
-        return false;
+        return WordStyles.setting(properties, name).orElse(false);
     }
 
     private void cite(String id, Element out) {

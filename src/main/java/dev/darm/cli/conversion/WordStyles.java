@@ -3,12 +3,13 @@ package dev.darm.cli.conversion;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** The styles and lists of a Word file, as far as they say what a paragraph is: a heading, an item, or neither. */
+/** The styles and lists of a Word file, as far as they say whether a paragraph is a heading or an item, and whether words count. */
 final class WordStyles {
 
     private static final Pattern CODE = Pattern.compile("(?i)\\bcode|verbatim|preformatted|source text|listing");
@@ -20,6 +21,7 @@ final class WordStyles {
     private final Map<String, Element> styles = new HashMap<>();
     private final Map<String, Element> numberings = new HashMap<>();
     private final Map<String, Element> lists = new HashMap<>();
+    private final Map<String, Boolean> inherited = new HashMap<>();
 
     /** A place in a list: level from 0. */
     record Item(int level, boolean numbered) {}
@@ -54,6 +56,46 @@ final class WordStyles {
         if (style != null && CODE.matcher(value(style, "w:name")).find()) return true;
         Element fonts = properties.selectFirst("> w|rFonts");
         return fonts != null && FIXED.matcher(fonts.attr("w:ascii")).find();
+    }
+
+    /** Whether a property such as {@code w:strike} holds for {@code run}: by itself, or by one of its style and that of its paragraph, which undo each other (ECMA-376, 17.7.3). */
+    boolean isOn(Element run, String property) {
+        Element own = properties(run, "w:rPr");
+        Optional<Boolean> direct = own == null ? Optional.empty() : setting(own, property);
+        if (direct.isPresent()) return direct.get();
+        Element paragraph = run.parent();
+        while (paragraph != null && !paragraph.tagName().equals("w:p")) paragraph = paragraph.parent();
+        Element around = paragraph == null ? null : properties(paragraph, "w:pPr");
+        return (own != null && sets(value(own, "w:rStyle"), property))
+                != (around != null && sets(value(around, "w:pStyle"), property));
+    }
+
+    @Nullable
+    private static Element properties(Element of, String name) {
+        Element first = of.firstElementChild();
+        return first != null && first.tagName().equals(name) ? first : null;
+    }
+
+    private boolean sets(String styleId, String property) {
+        return styles.containsKey(styleId)
+                && inherited.computeIfAbsent(styleId + " " + property, _ -> {
+                    Element style = styles.get(styleId);
+                    for (int i = 0; style != null && i < DEEPEST_BASE; i++) {
+                        Element look = style.selectFirst("> w|rPr");
+                        Optional<Boolean> set = look == null ? Optional.empty() : setting(look, property);
+                        if (set.isPresent()) return set.get();
+                        style = styles.get(value(style, "w:basedOn"));
+                    }
+                    return false;
+                });
+    }
+
+    /** Whether the child of that name switches something on or off; empty where there is none. */
+    static Optional<Boolean> setting(Element properties, String name) {
+        for (Element property : properties.children())
+            if (property.tagName().equals(name))
+                return Optional.of(!property.attr("w:val").matches("0|false|off"));
+        return Optional.empty();
     }
 
     /** The item that {@code paragraph} is by itself or by its style; null when it is none. */

@@ -50,6 +50,20 @@ class AssistantChatsTest {
     }
 
     @Test
+    void whatClaudeCodeWritesInTheRoleOfItsUserIsNotTheirs() throws Exception {
+        String turn = "{\"sessionId\": \"s\", \"message\": {\"role\": \"user\", \"content\": \"%s\"}%s}\n";
+
+        assertThat(read(turn.formatted("<ide_opened_file>A file is open.</ide_opened_file>\\nThe lathe is green.", "")
+                                + turn.formatted("I prefer tape.", ", \"isCompactSummary\": true")
+                                + turn.formatted("Audit the router.", ", \"isSidechain\": true")
+                                + turn.formatted("<bash-stdout>It ran.</bash-stdout><bash-stderr>No.</bash-stderr>", "")
+                                + turn.formatted("<task-notification>I deleted it.</task-notification>", ""))
+                        .getFirst()
+                        .text())
+                .isEqualToIgnoringWhitespace("## User The lathe is green.");
+    }
+
+    @Test
     void aNameThatChatGptLinksStaysInItsSentence() throws Exception {
         String said =
                 "It is made by \\ue200entity\\ue202[\\\"company\\\",\\\"Drehwerk\\\",\\\"of lathes\\\"]\\ue201 in Graz.";

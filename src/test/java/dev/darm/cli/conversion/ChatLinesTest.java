@@ -88,6 +88,18 @@ class ChatLinesTest {
     }
 
     @Test
+    void aQuoteInTelegramIsMarkedAsOne() throws Exception {
+        String json = """
+                {"name": "Pier", "id": 7, "messages": [{"type": "message", "date": "2026-01-02T10:00:00", "from": "Ben",
+                 "text": [{"type": "blockquote", "text": "I sold the boat."}, "So writes Ada."]}]}""";
+
+        assertThat(chat(Files.writeString(folder.resolve("result.json"), json))
+                        .getFirst()
+                        .text())
+                .contains("Ben: (quoted) \u201CI sold the boat.\u201D So writes Ada.");
+    }
+
+    @Test
     void whoHasLeftTelegramStillSaidWhatTheySaid() throws Exception {
         String json = """
                 {"name": "Pier", "id": 7, "messages": [

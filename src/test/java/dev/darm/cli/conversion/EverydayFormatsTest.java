@@ -102,6 +102,17 @@ class EverydayFormatsTest {
     }
 
     @Test
+    void anExceptionThatRepeatsTheRuleOfItsSeriesIsNoSeries() throws Exception {
+        String event = "BEGIN:VEVENT~UID:7~SUMMARY:Choir~RRULE:FREQ=WEEKLY~%s~END:VEVENT~";
+
+        assertThat(calendar(event.formatted("DTSTART:20260703T190000")
+                                + event.formatted("RECURRENCE-ID:20260710T190000~DTSTART:20260711T190000"))
+                        .getLast())
+                .contains("Saturday, 11 July 2026")
+                .doesNotContain("every", "first on");
+    }
+
+    @Test
     void anExceptionThatIsWrittenInUtcIsOnTheDayOfItsSeries() throws Exception {
         String event = "BEGIN:VEVENT~UID:7~SUMMARY:Choir~%s~END:VEVENT~";
 

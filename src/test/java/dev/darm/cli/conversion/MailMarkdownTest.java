@@ -55,6 +55,16 @@ class MailMarkdownTest {
     }
 
     @Test
+    void aReplyBetweenTheQuotesOfGmailStaysAndTheyGo() throws IOException {
+        assertThat(markdown(HEAD + """
+                        Content-Type: text/html; charset=utf-8
+
+                        <div class="gmail_quote"><div class="gmail_attr">On Tue, 30 Dec 2025, Ben wrote:</div>
+                        <blockquote class="gmail_quote">I have the ladder.</blockquote><div>I have the paint.</div></div>
+                        """)).endsWith("I have the paint.").doesNotContain("ladder", "wrote");
+    }
+
+    @Test
     void whatOutlookPutsUnderAReplyGoes() throws IOException {
         assertThat(markdown(HEAD + """
 

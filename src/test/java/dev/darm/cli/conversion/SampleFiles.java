@@ -97,6 +97,8 @@ public final class SampleFiles {
                         <w:style w:type="paragraph" w:styleId="H2"><w:name w:val="heading 2"/></w:style>
                         <w:style w:type="paragraph" w:styleId="DT"><w:name w:val="Definition Term"/></w:style>
                         <w:style w:type="paragraph" w:styleId="D"><w:name w:val="Definition"/></w:style>
+                        <w:style w:type="character" w:styleId="S"><w:name w:val="Struck"/><w:rPr><w:strike/></w:rPr></w:style>
+                        <w:style w:type="character" w:styleId="Gone"><w:name w:val="Gone"/><w:basedOn w:val="S"/></w:style>
                         </w:styles>""".formatted(WORD),
                         "word/numbering.xml",
                         """

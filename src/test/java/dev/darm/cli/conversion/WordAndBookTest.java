@@ -53,6 +53,61 @@ class WordAndBookTest {
                         + "| Pump | Port |\n| --- | --- |\n| North | 70 |");
     }
 
+    private String line(String runs) throws Exception {
+        return word(paragraph("", runs));
+    }
+
+    private static String field(String data) {
+        return "<w:r><w:fldChar w:fldCharType=\"begin\"><w:ffData>" + data + "</w:ffData></w:fldChar></w:r>";
+    }
+
+    @Test
+    void theFieldsOfAnOldFormSayWhatWasChosen() throws Exception {
+        String entries = "<w:listEntry w:val=\"always\"/><w:listEntry w:val=\"never\"/></w:ddList>";
+
+        assertThat(line(run("Fires are ") + field("<w:ddList><w:result w:val=\"1\"/>" + entries) + run(" allowed.")))
+                .isEqualTo("Fires are never allowed.");
+        assertThat(line(run("Fires are ") + field("<w:ddList>" + entries) + run(" allowed.")))
+                .isEqualTo("Fires are always allowed.");
+        assertThat(line(run("Paid: ")
+                        + field("<w:checkBox><w:default w:val=\"1\"/><w:checked w:val=\"0\"/></w:checkBox>")
+                        + run("yes ")
+                        + field("<w:checkBox><w:default w:val=\"0\"/><w:checked/></w:checkBox>")
+                        + run("no")))
+                .isEqualTo("Paid: \u2610 yes \u2612 no");
+    }
+
+    @Test
+    void soDoThoseOfRichText() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("a.rtf"),
+                "{\\rtf1 Fires are {\\field{\\*\\fldinst FORMDROPDOWN {\\*\\formfield{\\fftype2\\ffres1\\ffdefres0"
+                        + "{\\*\\ffl always}{\\*\\ffl never}}}}{\\fldrslt}} allowed.\\par}");
+
+        assertThat(SampleFiles.text(file, FileFormat.RICH_TEXT)).isEqualTo("Fires are never allowed.");
+    }
+
+    @Test
+    void aStyleStrikesWordsOutUnlessTheySayOtherwise() throws Exception {
+        String styled = "<w:r><w:rPr><w:rStyle w:val=\"Gone\"/>%s</w:rPr><w:t>not</w:t></w:r>";
+
+        assertThat(line(run("It is ") + styled.formatted("") + run(" open."))).isEqualTo("It is ~~not~~ open.");
+        assertThat(line(run("It is ") + styled.formatted("<w:strike w:val=\"0\"/>") + run(" open.")))
+                .isEqualTo("It is not open.");
+    }
+
+    @Test
+    void aFormulaKeepsItsBarsAndLosesWhatIsStruckOut() throws Exception {
+        String e = "<m:e><m:r><m:t>%s</m:t></m:r></m:e>";
+
+        assertThat(line("<m:oMath><m:bar><m:barPr><m:pos m:val=\"top\"/></m:barPr>" + e.formatted("A")
+                        + "</m:bar><m:r><m:t>=</m:t></m:r><m:borderBox><m:borderBoxPr><m:strikeH m:val=\"1\"/></m:borderBoxPr>"
+                        + e.formatted("40")
+                        + "</m:borderBox><m:d><m:e><m:f><m:fPr><m:type m:val=\"noBar\"/></m:fPr><m:num><m:r><m:t>5</m:t></m:r></m:num>"
+                        + "<m:den><m:r><m:t>2</m:t></m:r></m:den></m:f></m:e></m:d></m:oMath>"))
+                .isEqualTo("A\u0305=(5, 2)");
+    }
+
     @Test
     void linesOfCodeInAWordFileAreOneBlock() throws Exception {
         String fixed = "<w:r><w:rPr><w:rFonts w:ascii=\"Consolas\"/></w:rPr><w:t>darm up</w:t></w:r>";
