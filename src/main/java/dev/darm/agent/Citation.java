@@ -8,6 +8,7 @@ import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.PageMarks;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
@@ -16,8 +17,9 @@ import java.util.regex.Pattern;
  * The place of a claim in its document as that is today. Memory has the line on which the claim was first read, and an edit above it costs no vote.
  *
  * @param page from 1; empty where the document has none
+ * @param wording of the claim there, which may have other capitals: an edit from "10 Mb" to "10 MB" makes no other claim
  */
-public record Citation(SourceRef source, OptionalInt page) {
+public record Citation(SourceRef source, OptionalInt page, String wording) {
 
     /** A claim ends with words of its passage, whatever was written before it. */
     private static final int TAIL_CHARS = 40;
@@ -32,12 +34,17 @@ public record Citation(SourceRef source, OptionalInt page) {
         SourceRef then = known.source();
         List<Passage> near = around(then.line(), document);
         return stayed(then, near)
+                .map(same -> at(same, claim, document))
                 .or(() -> moved(claim, known, near)
                         .filter(found -> found.heading().equals(known.heading()))
-                        .map(ExtractedClaim::source))
-                .or(() -> stayed(then, document))
-                .or(() -> moved(claim, known, document).map(ExtractedClaim::source))
-                .map(now -> new Citation(now, PageMarks.of(now.line(), document)));
+                        .map(found -> at(found.source(), found.claim().text(), document)))
+                .or(() -> stayed(then, document).map(same -> at(same, claim, document)))
+                .or(() -> moved(claim, known, document)
+                        .map(found -> at(found.source(), found.claim().text(), document)));
+    }
+
+    private static Citation at(SourceRef source, String wording, List<Passage> document) {
+        return new Citation(source, PageMarks.of(source.line(), document), wording);
     }
 
     private static List<Passage> around(int line, List<Passage> document) {
@@ -54,17 +61,19 @@ public record Citation(SourceRef source, OptionalInt page) {
                 .map(any -> then);
     }
 
-    /** Of several places the nearest one under the same headings. */
+    /** Of several places the nearest one under the same headings, and rather one with the same capitals. */
     private static Optional<ExtractedClaim> moved(String claim, Mention known, List<Passage> document) {
         String word = BETWEEN_WORDS
                 .splitAsStream(claim.substring(Math.max(0, claim.length() - TAIL_CHARS)))
-                .reduce("", (one, other) -> other.isEmpty() ? one : other);
+                .reduce("", (one, other) -> other.isEmpty() ? one : other)
+                .toLowerCase(Locale.ROOT);
         return document.stream()
-                .filter(passage -> passage.text().contains(word))
+                .filter(passage -> passage.text().toLowerCase(Locale.ROOT).contains(word))
                 .flatMap(passage -> ClaimExtractor.extract(passage).stream())
-                .filter(found -> found.claim().text().equals(claim))
+                .filter(found -> found.claim().text().equalsIgnoreCase(claim))
                 .min(Comparator.comparing(
                                 (ExtractedClaim found) -> !found.heading().equals(known.heading()))
+                        .thenComparing(found -> !found.claim().text().equals(claim))
                         .thenComparing(found ->
                                 Math.abs(found.source().line() - known.source().line())));
     }

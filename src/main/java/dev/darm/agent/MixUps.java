@@ -69,6 +69,12 @@ final class MixUps {
     private static final Pattern EXIT_CODE = Pattern.compile("(?i)\\b(?:exit|return) (?:code|status|value) \\d");
     private static final Pattern OF_AN_END = Pattern.compile("(?i)exit|return|code|status|error|diagnos|terminat");
 
+    private static final Pattern REPORTED_QUESTION = Pattern.compile(
+            "(?<!\\b(?:is|are|was|were|be|been|being|get|when|When|if|If) )\\b(?:asked|wondered|[ie]nquired|wanted to know) (?<word>who|what|when|where|why|how|which)\\b");
+    private static final Pattern OF_ASKING = Pattern.compile("(?i)\\b(?:ask|wonder|[ie]nquir|question|want)");
+    private static final Pattern REPLY = Pattern.compile(
+            "[;:(\\u2013\\u2014]\\s|[.?!]\\s+\\S|\\b(?:said|says|repli|answer|respon|explain|told|confirm|learn|heard|turn)");
+
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;
 
@@ -97,6 +103,7 @@ final class MixUps {
                 || isOfANamesake(candidate)
                 || isNoExitCode(candidate.heading() + " " + text)
                 || isOfTheThingOfItsNote(candidate)
+                || onlyReportsAQuestion(text)
                 || Reversal.is(question, text);
     }
 
@@ -155,6 +162,15 @@ final class MixUps {
                         && !OF_STAYING.matcher(claim).find()
                 || WHO_HAS.matcher(question).lookingAt()
                         && HAD_ONCE.matcher(claim).matches();
+    }
+
+    /** "A member asked who keeps the key" does not tell who does, unless the sentence goes on with the reply. */
+    private boolean onlyReportsAQuestion(String claim) {
+        Matcher reported = REPORTED_QUESTION.matcher(claim);
+        return reported.find()
+                && !OF_ASKING.matcher(question).find()
+                && !REPLY.matcher(claim.substring(reported.end())).find()
+                && asked.contains(reported.group("word").toLowerCase(Locale.ROOT));
     }
 
     /** Level 2 of a setting is not exit code 2. */

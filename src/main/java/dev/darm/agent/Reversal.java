@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,6 +39,13 @@ final class Reversal {
     private static final Pattern OWED_TO_ME =
             Pattern.compile("(?i)\\bowe[sd]? (?:to )?(?:me|us)\\b|\\b(?:am i|are we|i am|we are) (?:still )?owed\\b");
 
+    private static final Pattern WAY = Pattern.compile(
+            "\\b[Ff]rom (?:the )?(\\p{L}++(?: \\p{Lu}\\p{L}*+){0,2}) to (?:the )?(\\p{L}++(?: \\p{Lu}\\p{L}*+){0,2})");
+
+    /** A distance is the same both ways, and a way back is asked for by the way there. */
+    private static final Pattern EITHER_WAY =
+            Pattern.compile("(?i)\\b(?:far|distance|km|kilomet\\w++|miles|back|return|vice versa|both|either)\\b");
+
     /** In words. */
     private static final int LONGEST_SUBJECT = 3;
 
@@ -47,6 +55,7 @@ final class Reversal {
     static boolean is(String question, String claim) {
         if (OWED_BY_ME.matcher(question).find()) return onlyOf(OWED_TO_ME, OWED_BY_ME, claim);
         if (OWED_TO_ME.matcher(question).find()) return onlyOf(OWED_BY_ME, OWED_TO_ME, claim);
+        if (leadsTheOtherWay(question, claim)) return true;
         List<String> said = lowerCaseWords(claim);
         Matcher does = DOES.matcher(question);
         if (does.matches()) return isObject(bare(lowerCaseWords(does.group(1))), said, claim);
@@ -60,6 +69,16 @@ final class Reversal {
         Matcher who = WHO_DOES.matcher(question);
         return who.matches()
                 && isSubject(lowerCaseWords(who.group(2)), who.group(1).toLowerCase(Locale.ROOT), said);
+    }
+
+    /** "From Elstow to Farley" for "from Farley to Elstow". */
+    private static boolean leadsTheOtherWay(String question, String claim) {
+        Matcher asked = WAY.matcher(question);
+        if (!asked.find() || EITHER_WAY.matcher(question + " " + claim).find()) return false;
+        List<MatchResult> ways = WAY.matcher(claim).results().toList();
+        return ways.size() == 1
+                && ways.getFirst().group(1).equalsIgnoreCase(asked.group(2))
+                && ways.getFirst().group(2).equalsIgnoreCase(asked.group(1));
     }
 
     private static boolean onlyOf(Pattern way, Pattern other, String claim) {

@@ -49,6 +49,14 @@ class CitationOfClaimTest {
     }
 
     @Test
+    void anEditOfCapitalsAloneGivesItsWording() {
+        assertThat(cited(CLAIM, "The Filter lasts for a YEAR.").map(Citation::wording))
+                .contains("The Filter lasts for a YEAR.");
+        assertThat(cited(CLAIM, "The Filter lasts for a YEAR.\n\n" + CLAIM).map(Citation::wording))
+                .contains(CLAIM);
+    }
+
+    @Test
     void oneThatIsEditedOutHasNone() {
         assertThat(cited(CLAIM, "The pump lasts for a year.")).isEmpty();
     }

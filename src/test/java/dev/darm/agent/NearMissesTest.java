@@ -72,6 +72,12 @@ class NearMissesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        How long is the train from Farley to Elstow? | The train from Elstow to Farley takes 25 minutes. | true
+        How long is the train from Elstow to Farley? | The train from Elstow to Farley takes 25 minutes. | false
+        How far is it from Farley to Elstow?   | The road from Elstow to Farley is long.             | false
+        Who keeps the key of the hall?         | A member asked who keeps the key of the hall now.   | true
+        Who keeps the key of the hall?         | Ivo asked who keeps the key of the hall; Ada does.  | false
+        Who asked about the key of the hall?   | Ivo asked who keeps the key of the hall.            | false
         What do I owe Ivo?                     | Ivo owes me 40 euros.                               | true
         Who owes me money?                     | I owe Ivo 40 euros.                                 | true
         What do I owe Ivo?                     | I owe Ivo 9 euros, and he owes me a beer.           | false

@@ -27,6 +27,7 @@ class RespellingTest {
         agent.learn("gardens.md", "The orchard of Bordewick has 41 trees.\n\nMartha keeps 12 beehives in the meadow.");
         agent.learn("Werkstatt.md", "Die grünen Schrauben liegen in der zweiten Schublade.");
         agent.learn("paint.md", "The favorite color of Francesco is green.");
+        agent.learn("gifts.md", "The Stockfeller trust gave the benches.");
         agent.learn("seats.csv", "state,new,member\nIL,Y,Tammy Rowan\n");
     }
 
@@ -43,6 +44,7 @@ class RespellingTest {
         On which port does the kilnmte dashboard run?  | On which port does the kilnmate dashboard run?
         Wo liegen die grünen Schruaben?                | Wo liegen die grünen Schrauben?
         What lies betwen the pond and the orchard?     | What lies between the pond and the orchard?
+        What did the Stockfeler trust give?            | What did the stockfeller trust give?
         When does PumpChek run?                        | When does pumpcheck run?
         How much fish does the widow eat?              | How much fish does the widow eat?
         How many ohms do the coils have?               | How many ohms do the coils have?

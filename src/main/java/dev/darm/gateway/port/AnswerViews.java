@@ -72,7 +72,7 @@ final class AnswerViews {
                 : entry.support();
         return new FindView(
                 id.hex(),
-                claim.claim().text(),
+                citations.wording(said(find)),
                 citations.sources(said(find)),
                 GatewayPort.Tier.valueOf(claim.tier().name()),
                 claim.standing().name(),
@@ -127,7 +127,7 @@ final class AnswerViews {
         SideView entry = known.get(id);
         return new NearView(
                 id.hex(),
-                near.text(),
+                citations.wording(said(near)),
                 citations.sources(said(near)),
                 entry == null ? Support.ofShortTerm(near.sources(), false) : entry.support());
     }
@@ -157,15 +157,16 @@ final class AnswerViews {
             case EXTRACTIVE -> "extractive";
             case MODEL -> "model:" + answer.by();
         };
+        Citations.Said own = new Citations.Said(answer.text(), answer.mentions());
         return new AnswerView(
                 answer.id(),
-                answer.abstained() ? null : answer.text(),
+                answer.abstained() ? null : citations.wording(own),
                 claims(answer),
                 answer.abstained(),
                 pending.behind(answer.reason()),
                 answer.unsupported(),
                 answer.nearest().stream().map(this::of).toList(),
-                citations.sources(new Citations.Said(answer.text(), answer.mentions())),
+                citations.sources(own),
                 answer.before().map(this::of).orElse(null),
                 answer.contested().map(this::of).orElse(null),
                 answer.otherwise().stream().map(this::of).toList(),

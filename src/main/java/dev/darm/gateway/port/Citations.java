@@ -97,6 +97,16 @@ final class Citations {
         return now == null ? source : now.source();
     }
 
+    /** The claim with the capitals that all its documents give it today; else as memory has it. */
+    String wording(Said said) {
+        List<String> today = said.mentions().stream()
+                .map(one -> found.get(new Place(said.claim(), one.source())))
+                .map(now -> now == null ? said.claim() : now.wording())
+                .distinct()
+                .toList();
+        return today.size() == 1 ? today.getFirst() : said.claim();
+    }
+
     List<SourceView> sources(Said said) {
         return said.mentions().stream()
                 .map(one -> Optional.ofNullable(found.get(new Place(said.claim(), one.source())))

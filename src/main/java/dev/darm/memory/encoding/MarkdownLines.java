@@ -35,8 +35,9 @@ final class MarkdownLines {
             "(?<=\\p{L}) :(?!\\w+_down:)(?:[a-z]{2,20}(?:_[a-z]{2,20}){1,4}|smile|wink|tada|heart|rocket|\\+1):\\s*+$"
                     + "|(?<![\\w`]):(?:material|octicons|fontawesome|simple)-[a-z\\d-]{1,60}:(?:\\{[^}]{1,60}})? ?");
 
-    /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag. */
-    private static final Pattern CRAMPED_HEADING = Pattern.compile("^(#{2,6})(?=\\p{Lu}\\p{Ll}[^.]{0,80}$)");
+    /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag, and with two before a small letter a channel of IRC. */
+    private static final Pattern CRAMPED_HEADING = Pattern.compile(
+            "^(#{2,6})(?=(?:\\d{1,2}\\. )?(?:\\p{Lu}\\p{L}|(?<=###)\\p{L})[^.]{0,80}$|\\[[^]]{1,80}]\\([^)]{1,200}\\)\\s*+$)");
 
     /** A question with its answer in one line: the question alone would be left out, and "Yes" says nothing without it. */
     private static final Pattern ANSWERED = Pattern.compile("^Q: ([^?]{5,200})\\? +A: ");

@@ -29,6 +29,9 @@ public final class Respelling {
     /** With a letter left out, shorter words are too often others. Chosen. */
     private static final int LONG = 5;
 
+    /** From so many letters on, a name with the stem of another and a slip in its ending is that other. Chosen. */
+    private static final int LONG_NAME = 9;
+
     private static final int SHORTEST = 4;
     private static final int LONGEST = 30;
 
@@ -128,14 +131,15 @@ public final class Respelling {
                 .filter(_ -> !meant.isEmpty())
                 .flatMap(language -> asMeant(written, meant, language))
                 .max(Comparator.comparingInt(form -> likeness(typed, form)));
-        if (sought.isPresent() || asked != Language.ENGLISH || !written.equals(typed) || Gloss.knows(typed, asked))
-            return sought;
-        if (alike(typed).anyMatch(typed::equalsIgnoreCase)) return Optional.empty();
+        if (sought.isPresent() || asked != Language.ENGLISH || Gloss.knows(typed, asked)) return sought;
+        boolean name = !written.equals(typed);
+        if (name && typed.length() < LONG_NAME || alike(typed).anyMatch(typed::equalsIgnoreCase))
+            return Optional.empty();
         return Terms.informative(typed, asked).stream()
                 .flatMap(term -> forms(typed, term, asked))
-                .filter(form -> differWithin(typed, form))
+                .filter(form -> name ? isASlip(typed, form) : differWithin(typed, form))
                 .findFirst()
-                .or(() -> withALetterDoubled(typed));
+                .or(() -> name ? Optional.empty() : withALetterDoubled(typed));
     }
 
     /** Any other slip too often makes a common word of a rare one: "widow" and "window". */

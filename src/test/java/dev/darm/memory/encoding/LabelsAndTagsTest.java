@@ -159,6 +159,18 @@ class LabelsAndTagsTest {
     }
 
     @Test
+    void soMayOneWithASmallLetterOrALinkButAChannelIsNone() {
+        assertThat(
+                        ReadClaims.placed(
+                                "a.md",
+                                "###[Gate bot](gate.md)\nIt is kept by Ada.\n###pumpbot\nIt is kept by Ivo.\n\n##pumps\n\nIt talks at noon.\n"))
+                .containsExactly(
+                        "2 [Gate bot] Gate bot: It is kept by Ada.",
+                        "4 [pumpbot] pumpbot: It is kept by Ivo.",
+                        "8 [pumpbot] pumpbot: It talks at noon.");
+    }
+
+    @Test
     void aHeadingWithinATagOfSeveralLinesIsOne() {
         assertThat(ReadClaims.placed("a.md", """
                 <h3>
