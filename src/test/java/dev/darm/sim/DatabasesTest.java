@@ -48,6 +48,12 @@ class DatabasesTest {
     }
 
     @Test
+    void theDriverOfMySqlIsToldToStartNoThreadWhenJdbcLoadsIt() {
+        assertThat(System.getProperty("com.mysql.cj.disableAbandonedConnectionCleanup"))
+                .isEqualTo("true");
+    }
+
+    @Test
     void twoNodesUseTheDatabaseForTheFirstTimeAtTheSameMoment() throws ReflectiveOperationException {
         // it waits for chance in a method that is synchronized
         set(MathUtils.class, "secureRandom", null);

@@ -81,7 +81,10 @@ public final class ToolText {
 
     static String error(Reply reply) {
         JsonNode error = reply.body().path("error");
-        String message = error.path("message").asText("the node answered with status " + reply.status());
+        String message = error.path("message")
+                .asText("the node answered with status " + reply.status())
+                // as the tools call it
+                .replaceFirst("^'as-of'", "'as_of'");
         String expected = error.path("expected").asText("");
         return message + (expected.isEmpty() ? "." : ". Expected: " + expected + ".");
     }

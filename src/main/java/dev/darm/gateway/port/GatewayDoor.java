@@ -163,7 +163,7 @@ public final class GatewayDoor implements Extension {
             throw new Refusal(
                     403,
                     "no-right",
-                    token.agent() + " has the right to " + rights(token) + ", and not to " + needed,
+                    token.agent() + " has the right to " + rights(token) + ", but not to " + needed,
                     needed == Right.OPERATE
                             ? "the node's own token"
                             : "a token with that right: `./darm agent --help`, or `./darm mcp --rights`");
@@ -175,7 +175,7 @@ public final class GatewayDoor implements Extension {
     }
 
     private static String rights(AgentToken token) {
-        return token.rights().stream().map(Right::toString).collect(Collectors.joining(", "));
+        return token.rights().stream().map(Right::toString).collect(Collectors.joining(" and "));
     }
 
     private Open current() {

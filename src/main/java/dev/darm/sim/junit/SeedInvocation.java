@@ -153,8 +153,12 @@ final class SeedInvocation
 
     @Override
     public void afterEach(ExtensionContext context) {
-        if (!clusters.isEmpty() || outcome != null)
+        if (!clusters.isEmpty() || outcome != null) {
             context.publishReportEntry(Map.of("seed", Long.toString(seed), "trace", trace()));
+            // Maven shows no such entries, and who names seeds wants to compare their runs
+            if (System.getProperty(SeedList.PROPERTY) != null)
+                System.out.println("seed " + seed + ", trace " + trace());
+        }
         clusters.forEach(SimulatedCluster::close);
         clusters.clear();
         if (first != null) first.kept = null;

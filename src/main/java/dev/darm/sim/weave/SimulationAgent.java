@@ -22,6 +22,13 @@ public final class SimulationAgent {
     /** The system property of a JVM that only records an AOT cache, which takes no changed class of the JDK. Its run cannot be repeated. */
     private static final String REHEARSAL = "darm.sim.rehearsal";
 
+    /**
+     * The system properties that keep libraries from starting a thread in the first run of a JVM only. JDBC loads all drivers, so that of MySQL does it for
+     * a program that opens H2.
+     */
+    private static final List<String> NO_THREADS =
+            List.of("com.mysql.cj.disableAbandonedConnectionCleanup", "spring.backgroundpreinitializer.ignore");
+
     private static volatile boolean loaded;
 
     private SimulationAgent() {}
@@ -51,6 +58,7 @@ public final class SimulationAgent {
     }
 
     private static void weave(Instrumentation instrumentation, @Nullable String wovenJar) {
+        for (String name : NO_THREADS) System.getProperties().putIfAbsent(name, "true");
         JdkClasses.install(instrumentation);
         JdkCalls.install(instrumentation);
         System.setIn(new ConsoleInput(System.in));

@@ -65,7 +65,7 @@ final class Started {
         if (type.isPresent())
             throw LostClasses.leak(
                     here,
-                    "%s (%s, which later runs of this JVM cannot use either; begin that work in a method)"
+                    "%s (%s, which later runs of this JVM cannot use either; begin that work in a method, or switch it off where a library does it)"
                             .formatted(what, type.get()));
     }
 

@@ -345,7 +345,7 @@ class McpRoutesTest {
 
         assertThat(nobody.path("isError").asBoolean()).isTrue();
         assertThat(text(nobody)).contains("needs the token", "./darm agent");
-        assertThat(text(reader)).contains("reader has the right to read, and not to write", "./darm agent --help");
+        assertThat(text(reader)).contains("reader has the right to read, but not to write", "./darm agent --help");
         assertThat(text(writer)).contains("not to forget");
         assertThat(NODE.provenance.told).isEmpty();
         assertThat(NODE.forgotten).isEmpty();
@@ -368,7 +368,7 @@ class McpRoutesTest {
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "forget", "arguments": {"claim": "The lamp is green."}}}
                 """);
 
-        assertThat(reply.body()).contains("bob has the right to read, write, and not to forget");
+        assertThat(reply.body()).contains("bob has the right to read and write, but not to forget");
         assertThat(NODE.forgotten).isEmpty();
         assertThat(NODE.provenance.withdrawn).isEmpty();
     }
@@ -434,7 +434,7 @@ class McpRoutesTest {
                         .asBoolean())
                 .isFalse();
         for (String day : List.of("last week", "2026-02-31", "+999999999-12-31T00:00:00Z"))
-            assertThat(text(call("", "ask", asked.formatted(day)))).contains(day, "a day or a time");
+            assertThat(text(call("", "ask", asked.formatted(day)))).contains(day, "a day or a time", "'as_of'");
     }
 
     @Test
