@@ -538,6 +538,45 @@ class ConsoleIT {
         shows(page, "Grebe", "Good answer");
     }
 
+    private static void opens(Browser page, String document) throws Exception {
+        shows(page, document);
+        click(page, document);
+        shows(page, "Withdraw it");
+    }
+
+    @Test
+    void theRecordsOfCsvAreOneTableThatIsNotOfferedAsAText() throws Exception {
+        cluster.learn(0, "oars.csv", "Oar,Rack\nAsh,4\nSpruce,7\n");
+        Browser page = page("documents", PHONE);
+
+        opens(page, "oars.csv");
+
+        assertThat(page.value("document.querySelector('#reader tbody').rows.length")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(page.text()).doesNotContain("---", "Correct it");
+    }
+
+    @Test
+    void aCorrectionFromTheListComesIntoViewAndGivesTheNoteBack() throws Exception {
+        cluster.learn(0, "zinc.txt", "The gutter is of zinc.");
+        Browser page = page("documents", PHONE);
+        page.value(
+                "document.querySelector('textarea').value = 'Half a note', document.querySelector('form.note').dispatchEvent(new Event('input')), scrollTo(0, 9999)");
+        opens(page, "zinc.txt");
+
+        click(page, "Correct it");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(page.value(
+                                        "document.activeElement.value === 'The gutter is of zinc.' && document.activeElement.getBoundingClientRect().top >= 0")
+                                .asBoolean())
+                        .isTrue());
+        click(page, "Cancel");
+        assertThat(page.value("document.querySelector('textarea').value").asText())
+                .isEqualTo("Half a note");
+    }
+
     @Test
     void whatWasReadIsMarkedAlsoWhenTheTextWasEditedSince() throws Exception {
         cluster.learn(0, "tides.txt", "The sluice opens at noon.");

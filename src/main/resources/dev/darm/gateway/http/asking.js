@@ -70,6 +70,12 @@ function askForm() {
   return dialogue ??= newAskForm();
 }
 
+/** An answer from before a change would look as if that had failed; its question stays. */
+function dropAnswer() {
+  const place = dialogue?.lastElementChild;
+  if (place?.hasChildNodes()) place.replaceChildren(h("p", { class: "dim" }, "You have changed memory since. Ask again for what it says now."));
+}
+
 function newAskForm() {
   const input = h("input", { id: "question", type: "search", autocomplete: "off", required: true, "aria-label": "Question", placeholder: "Ask what the swarm knows" });
   const day = h("input", { id: "as-of", type: "date" });

@@ -97,6 +97,7 @@ let entered;
 function openDoor() {
   if (!$("door").open) {
     $("door-note").textContent = $("door-link").textContent = $("token").value = "";
+    $("door-help").hidden = false;
     $("door").showModal();
     entered = new Promise(resolve => $("door").addEventListener("close", () => resolve($("door").returnValue === "in"), { once: true }));
   }
@@ -109,6 +110,7 @@ function followLink() {
   if (!linked) return;
   history.replaceState(null, "", location.pathname + "#overview");
   openDoor();
+  $("door-help").hidden = true;
   $("token").value = linked;
   // no sentence of a stranger's stands in this dialog
   const name = speaker(linked)?.match(/^\S{1,64}$/)?.[0];
@@ -598,8 +600,10 @@ document.querySelector(".skip").addEventListener("click", event => {
 addEventListener("online", refresh);
 $("reader").addEventListener("click", event => { if (event.target === $("reader")) $("reader").close(); });
 $("reader").addEventListener("close", () => { if (history.state?.reader && !$("reader").open) history.back(); });
-addEventListener("popstate", () => { if (!history.state?.reader) $("reader").close(); });
+const showReader = () => history.state?.reader ? read(...history.state.reader) : $("reader").close();
+addEventListener("popstate", showReader);
 showLogin();
 go();
+showReader();
 listen();
 setInterval(refresh, 15_000);

@@ -45,6 +45,7 @@ function readOnce(passages) {
 
 /** A document as a text that says the same when it is fed again; undefined where it would not. */
 function writtenOut({ uri, passages }) {
+  if (passages.some(recordOf)) return undefined;
   const markdown = /\.(md|mdx|markdown)$/i.test(uri);
   const lines = [];
   let above = [];
@@ -82,6 +83,12 @@ function tableOf(lines, marked) {
       cellsOf(line).map((cell, column) => h("td", { "data-head": head[column] || undefined }, cell)))))));
 }
 
+/** The head, the rule and the one row of a passage that was a record of CSV, YAML or JSON; undefined for any other. */
+function recordOf({ text }) {
+  const lines = text.split("\u2028");
+  return lines.length === 3 && RULE.test(lines[1]) && lines[1].includes("|") ? lines : undefined;
+}
+
 const markInReader = () => $("reader-text").querySelector("mark, .marked");
 
 /** A passage; the line from which a claim was read is marked in it. */
@@ -109,7 +116,7 @@ async function read(source, words) {
   $("reader-text").replaceChildren(dim("Reading …"));
   if (!$("reader").open) $("reader").showModal();
   // "back" is how one closes it on a phone, and must not leave the page with the answer
-  if (!history.state?.reader) history.pushState({ reader: true }, "");
+  if (!history.state?.reader) history.pushState({ reader: [source, words] }, "");
   await during(null, $("reader-text"), async () => {
     const whole = await call("documents/text?" + query({ uri }));
     const passages = readOnce(whole.passages);
@@ -117,12 +124,24 @@ async function read(source, words) {
     if (whole.passages.some(passage => passage.hash === place.passage) && !passages.some(passage => passage.hash === place.passage))
       place = { line: place.line, passage: passages.findLast(passage => passage.line <= place.line)?.hash };
     let heading = "";
+    let open;
     const parts = passages.flatMap(passage => {
       if (!passage.heading && /^\(page \d+\)$/.test(passage.text)) return [dim(passage.text)];
       const above = headings(passage);
       const title = above && above !== heading ? [h("h3", {}, above)] : [];
       heading = above;
-      return [...title, passageText(passage, place)];
+      const record = recordOf(passage);
+      if (!record) {
+        open = undefined;
+        return [...title, passageText(passage, place)];
+      }
+      const table = tableOf(record, passage.hash === place.passage ? 2 : -1);
+      if (!title.length && open?.head === record[0]) {
+        open.rows.append(table.querySelector("tbody tr"));
+        return [];
+      }
+      open = { head: record[0], rows: table.querySelector("tbody") };
+      return [...title, h("div", { class: "passage" }, table)];
     });
     $("reader-text").replaceChildren(...(parts.length ? [...parts, readerActions(whole)] : [dim("This document says nothing any longer.")]));
     markInReader()?.scrollIntoView({ block: "center" });
@@ -137,11 +156,10 @@ function readerActions(whole) {
   const note = h("div", { role: "status" });
   const text = told ? undefined : writtenOut(whole);
   const edit = text === undefined ? "" : h("button", { class: "plain", type: "button", onclick: () => {
-    $("reader").close();
     const line = markInReader()?.dataset.line ?? markInReader()?.textContent ?? "";
-    draft = { uri, text, corrects: uri, at: line && text.indexOf(line) + line.length };
-    if (location.hash === "#documents") go();
-    else location.hash = "#documents";
+    draft = { uri, text, corrects: uri, at: line && text.indexOf(line) + line.length, before: draft.corrects ? draft.before : draft };
+    history.replaceState(null, "", "#documents");
+    go();
   } }, "Correct it");
   const withdraw = h("button", { class: "plain bad", type: "button", onclick: () => {
     if (!confirm(`Withdraw ${told ? "what was " + told : uri}?\n\nNo node answers from it any longer.`)) return;
@@ -151,6 +169,7 @@ function readerActions(whole) {
         note.replaceChildren(h("p", { class: left ? "" : "good" }, left ? `The heads withdraw it: ${count(left, "claim")} left …` : "Withdrawn: no node answers from it any longer."));
         if (left) await new Promise(resolve => setTimeout(resolve, 1500));
       }
+      dropAnswer();
       if (view.listed) view.listed();
     });
   } }, "Withdraw it");
@@ -160,17 +179,17 @@ function readerActions(whole) {
 
 const BLANK = { uri: "", text: "", corrects: undefined, at: 0 };
 
-/** The note that is being written, or the document that is corrected; it is still there after a look at another view. */
+/** The note that is being written, or the document that is corrected, with the note that was `before` it; it is still there after a look at another view. */
 let draft = BLANK;
 
 /** The form for notes; `put` tells whether it took one. */
 function noteForm(put) {
   const what = h("span");
-  const hint = h("p", { class: "dim small" }, "If it came from a file, correct that too: the next change of the file takes the place of this text.");
+  const hint = h("p", { class: "dim small" }, "If it came from a file, correct that too: when the file is fed again, it takes the place of this text.");
   const text = h("textarea", { required: true, placeholder: "One thing a line: The spare key is in the blue mug." });
   const name = h("input", { autocomplete: "off", placeholder: "the day and the time" });
   const button = h("button");
-  const cancel = h("button", { class: "plain", type: "button", onclick: () => show(BLANK) }, "Cancel");
+  const cancel = h("button", { class: "plain", type: "button", onclick: () => show(draft.before ?? BLANK) }, "Cancel");
   const show = shown => {
     draft = shown;
     text.value = draft.text;
@@ -186,7 +205,10 @@ function noteForm(put) {
     button.disabled = true;
     // a name without a letter gives the note no title
     const uri = name.value.trim() || `notes/${new Date().toLocaleString("sv").replaceAll(":", ".")}.txt`;
-    if (await put(uri, text.value, draft.corrects)) show(BLANK);
+    if (await put(uri, text.value, draft.corrects)) {
+      show(draft.before ?? BLANK);
+      dropAnswer();
+    }
     button.disabled = false;
   } }, h("label", {}, what, text), h("label", {}, "Its name", name), hint, h("div", { class: "actions" }, button, cancel));
   if (draft.corrects) requestAnimationFrame(() => {
