@@ -25,6 +25,9 @@ final class AsciiDoc {
     private static final Pattern COLUMNS = Pattern.compile("cols\\s*=\\s*(?:\"([^\"]*)\"|'([^']*)'|([^,\\]]*))");
     private static final Pattern REPEATED = Pattern.compile("(\\d{1,3})\\*.*");
     private static final Pattern ITEM = Pattern.compile("\\s*(\\*{1,5}|-|\\.{1,5}|\\d{1,4}\\.)\\s+(\\S.*)");
+    /** As statutes have it in the place of a term: "(1)", "(b)". */
+    private static final Pattern NUMBER_OF_A_CLAUSE = Pattern.compile("\\((?:\\d{1,3}[a-z]?|[a-z])\\)");
+
     private static final Pattern TERM = Pattern.compile("\\s*(\\S.{0,200}?)(?:::+|;;)(?:\\s+(\\S.*))?");
     private static final Pattern BOLD = Pattern.compile("(?<![\\w*`])\\*{1,2}([\\w<-][^*`]{0,100})\\*{1,2}");
     private static final Pattern SLANTED = Pattern.compile("(?<![\\w`])_([^\\s_`][^_`]{0,100}+)_(?!\\w)");
@@ -190,6 +193,7 @@ final class AsciiDoc {
             String name = SLANTED.matcher(BOLD.matcher(inline.of(term.group(1))).replaceAll("$1"))
                     .replaceAll("$1");
             String meaning = term.group(2) == null ? "" : " " + inline.of(term.group(2));
+            if (!meaning.isEmpty() && NUMBER_OF_A_CLAUSE.matcher(name).matches()) return listed("::") + name + meaning;
             return listed("::") + (name.indexOf('`') < 0 ? "`" + name + "`" : name) + ":" + meaning;
         }
         boolean begins = at == 0 || plain.get(at - 1).isBlank();

@@ -76,6 +76,10 @@ final class InnerPoints {
     private static final Pattern OPENING =
             Pattern.compile("(?m)^([ \\t]*+[-*+] (?<words>\\p{Lu}\\p{Ll}{4,30}(?: \\p{Ll}{3,30})?))\\.(?= \\p{Lu})");
 
+    /** The title that a section of bylaws has before its first sentence; as a claim it would have all words of a question, and no answer: "Section 4. Quorum. Twelve …". */
+    private static final Pattern TITLE_OF_A_SECTION = Pattern.compile(
+            "(?m)^([ \\t]*+(?:[-*+] )?(?:Section|SECTION|Article|ARTICLE|Rule|\u00A7) ?\\d{1,3}(?:\\.\\d{1,3})?[.:]{1,2} {1,4}\\p{Lu}[\\p{L}'-]++(?:[,;]? (?:\\p{Lu}[\\p{L}'-]++|of|and|or|the|for|to|by|in|on)){0,5})\\.(?= {1,2}\\p{Lu})");
+
     /** "7 .. Monday 9", "10 ... 30 V". */
     private static final Pattern RANGE =
             Pattern.compile("(?<=\\d ?)\\.\\.(?= [\\p{Lu}\\d])|(?<=\\d ?)\\.\\.\\.(?= \\d)");
@@ -118,6 +122,7 @@ final class InnerPoints {
         for (BeforeAPoint one :
                 List.of(BEFORE_A_NUMBER, BEFORE_A_NOUN, COMPASS, BELONGING, OPENS_A_NAME, WITHIN_A_PHRASE))
             kept = one.replaced(kept, found -> POINT);
+        kept = TITLE_OF_A_SECTION.matcher(kept).replaceAll(POINT);
         kept = YES.matcher(kept).replaceFirst(POINT);
         if (kept.contains("? ")) kept = CASE_ASKED.matcher(kept).replaceAll("$1\uFF1F");
         if (kept.contains("? ")) kept = BEFORE_A_DASH.matcher(kept).replaceAll("\uFF1F");

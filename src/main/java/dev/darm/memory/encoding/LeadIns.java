@@ -4,6 +4,7 @@ import dev.darm.memory.claim.Passage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Sentences that end with a colon and lead in a list, a table or code. */
@@ -30,6 +31,9 @@ final class LeadIns {
     private static final Pattern COMES_AFTER = Pattern.compile(
             "(?i)(?<!\\bthe )\\bfollowing (?:the|an?|this|that|his|her|its|my|our|your|their|each|any|every|them|it|up|\\p{L}++['\u2019]s)\\b"
                     + "|\\bthe following (?:\\p{L}*day|week|weekend|month|year|morning|evening|night)\\b(?= *+[.,!]| (?:at|in|by|if|and|or|the|we)\\b)");
+
+    /** Before a small letter a point is that of an abbreviation. */
+    private static final Pattern BETWEEN_SENTENCES = Pattern.compile("\\.[ \\n](?!\\p{Ll})");
 
     private static final Pattern POINTS_DOWN = Pattern.compile("(?i)\\b(?:these|below)\\b");
 
@@ -230,7 +234,12 @@ final class LeadIns {
     private static String kept(String paragraph, Predicate<String> says) {
         String text = paragraph.stripTrailing();
         if (!text.endsWith(":")) return paragraph;
-        String last = text.substring(Math.max(0, Math.max(text.lastIndexOf(". "), text.lastIndexOf(".\n"))));
+        String last = text.substring(BETWEEN_SENTENCES
+                .matcher(text)
+                .results()
+                .mapToInt(MatchResult::start)
+                .max()
+                .orElse(0));
         boolean quotes = last.endsWith(" wrote:") || last.endsWith("\nwrote:");
         return !quotes && says.test(last) ? text + " \u2026" : paragraph;
     }

@@ -86,7 +86,7 @@ final class Readings {
             }
             case Portion.Again again -> {
                 compared.put(ticket, new Compared(found, again));
-                Question asked = Question.of(question);
+                Question asked = found.question(question);
                 yield new RecallMessage.Judge(
                         ticket,
                         Reranker.Task.SECOND_READING,
@@ -149,12 +149,14 @@ final class Readings {
 
     private RecallMessage.Judge ask(long ticket, Waiting reading) {
         waiting.put(ticket, reading);
+        // else a long row would lose the very column whose name was mistyped
+        Question meant = reading.found.question(reading.question.text());
         return new RecallMessage.Judge(
                 ticket,
                 reading.question.reader(),
                 reading.spelt,
                 reading.next().stream()
-                        .map(place -> Excerpt.of(reading.found.candidates().get(place), reading.question))
+                        .map(place -> Excerpt.of(reading.found.candidates().get(place), meant))
                         .toList());
     }
 

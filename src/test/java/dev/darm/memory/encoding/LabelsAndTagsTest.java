@@ -171,6 +171,43 @@ class LabelsAndTagsTest {
     }
 
     @Test
+    void theNumberOfAClauseInAsciiDocIsNoTerm() {
+        assertThat(ReadClaims.texts("a.adoc", "== Fees\n\n(1):: The fee is 10 euros a month.\n"))
+                .containsExactly("(1) The fee is 10 euros a month.");
+    }
+
+    @Test
+    void theTitleOfASectionStaysWithItsFirstSentence() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "Section 2.: Quorum. Twelve rowers must be present.\n\nSection 3. Notice of Meetings. It is posted in the hall.\n"))
+                .satisfiesExactly(
+                        one -> assertThat(one).endsWith("Quorum\u2024 Twelve rowers must be present."),
+                        one -> assertThat(one).endsWith("Notice of Meetings\u2024 It is posted in the hall."));
+    }
+
+    @Test
+    void anAbbreviationDoesNotMakeALeadInTooShortToKeep() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "Make out the voucher to Garden Society Inc. and mail it to the following address:\n\nPlot Office  \nPO Box 12\n"))
+                .anyMatch(claim -> claim.startsWith("Make out the voucher to Garden Society"));
+    }
+
+    @Test
+    void aMessageMayTouchTheNameOfItsSpeaker() {
+        assertThat(ReadClaims.texts("2026-03-04.log", """
+                10:44 AM <ada> The pump is green.
+                10:45 AM <ivo> The gate is red.
+                10:46 AM <\u2022ada>The weir is closed.
+                10:47 AM <ivo> The lock is old.
+                """))
+                .contains("ada: The weir is closed.", "ivo: The gate is red.");
+    }
+
+    @Test
     void aHeadingWithinATagOfSeveralLinesIsOne() {
         assertThat(ReadClaims.placed("a.md", """
                 <h3>

@@ -46,6 +46,17 @@ class ReadingsTest {
                 .passages();
     }
 
+    @Test
+    void aLongRowKeepsTheColumnWhoseNameWasMistyped() {
+        Candidate row = candidate("name: Rape oil; " + "batch: 2026 spring; ".repeat(20) + "weight: 910", 1, 0.9);
+        Found.Context found = new Found.Context(List.of(row), Map.of(), Map.of("wieght", "weight"));
+
+        RecallMessage asked = readings.begin(
+                1, Question.of("What is the wieght of rape oil?"), found, new Readings.Amount(2, 5, 1), NOW);
+
+        assertThat(((RecallMessage.Judge) asked).passages().getFirst()).endsWith("weight: 910");
+    }
+
     private void beginWithTen() {
         begin(
                 IntStream.range(0, 10)
