@@ -114,13 +114,13 @@ public final class ClockWatch extends AbstractBehavior<ClockWatch.Command> {
             Runnable eachSecond) {
         super(context);
         this.witnesses = Math.min(WITNESSES, nodes / 2 + 1);
-        this.clocks = new Clocks(nodes);
         this.timers = timers;
         this.node = node;
         this.eachSecond = eachSecond;
         this.peers = new PeerGroup<>(node, context);
         this.world = WorldExtension.of(context.getSystem());
         this.clock = world.clock();
+        this.clocks = new Clocks(nodes, clock.hasRunSinceItsPast());
         this.heard = context.messageAdapter(Reads.class, Heard::new);
         Peers.watch(context, KEY, context.getSelf(), context.getSelf(), PeersAre::new);
         timers.startTimerWithFixedDelay(new Tick(), TICK);

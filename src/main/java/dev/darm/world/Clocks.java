@@ -44,14 +44,20 @@ public final class Clocks {
     private static final int PATIENT = 100;
 
     private final int nodes;
+    private final boolean ranOn;
     private Deadline patience = Deadline.NEVER;
     private boolean patient;
 
+    /** Whether more than half of the deployment have gone by one time with this node, since its start. */
     private boolean confirmed;
 
-    /** @param nodes how many the deployment has */
-    public Clocks(int nodes) {
+    /**
+     * @param nodes how many the deployment has
+     * @param ranOn whether the machine {@linkplain SteadyClock#hasRunSinceItsPast has run since the last block}
+     */
+    public Clocks(int nodes, boolean ranOn) {
         this.nodes = nodes;
+        this.ranOn = ranOn;
     }
 
     /**
@@ -79,9 +85,9 @@ public final class Clocks {
                 .or(() -> weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset)));
     }
 
-    /** Whether more than half of the deployment have gone by one time with this node, since its start. */
+    /** Whether more than half of the deployment have gone by one time with this node: since its start, or at the last block, where its machine has run on. */
     public boolean isConfirmed() {
-        return confirmed;
+        return confirmed || ranOn;
     }
 
     /** Whether the verdict on these readings may depend on which of them are {@linkplain Reading#confirmed confirmed}. */
@@ -100,7 +106,7 @@ public final class Clocks {
     }
 
     /**
-     * The latest confirmed time of others, unless it is later than this node's. Nobody can check such a word, so it leads neither ahead nor behind the
+     * The earliest confirmed time of others, unless it is later than this node's. Nobody can check such a word, so it leads neither ahead nor behind the
      * last block: the most that a liar gets is a fleet that is late until it believes its machines.
      */
     private Optional<Duration> earlierAndConfirmed(Collection<Reading> readings, Instant now, Instant past) {
@@ -108,9 +114,9 @@ public final class Clocks {
         return readings.stream()
                 .filter(Reading::confirmed)
                 .map(Reading::steady)
-                .max(Comparator.naturalOrder())
                 .filter(offset -> offset.compareTo(SteadyClock.JUMP) <= 0)
-                .filter(offset -> now.plus(offset).isAfter(past.minus(SteadyClock.HARMLESS)));
+                .filter(offset -> now.plus(offset).isAfter(past.minus(SteadyClock.HARMLESS)))
+                .min(Comparator.naturalOrder());
     }
 
     /** The offset of most nodes, or that of most machines where it has lasted. */
@@ -131,7 +137,7 @@ public final class Clocks {
 
     /** Whether {@code offset} would take this node ahead of a confirmed time, and far ahead of its own machine, on the word of no more than half of the deployment. */
     private boolean isLedAheadByFew(Collection<Reading> readings, Duration offset) {
-        if (!confirmed || offset.compareTo(SteadyClock.JUMP) <= 0) return false;
+        if (!isConfirmed() || offset.compareTo(SteadyClock.JUMP) <= 0) return false;
         Predicate<Duration> agrees = other -> !SteadyClock.isJump(other.minus(offset));
         return readings.stream()
                         .anyMatch(own -> own.steady().isZero()

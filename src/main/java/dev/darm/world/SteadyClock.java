@@ -21,6 +21,9 @@ public final class SteadyClock {
     /** Nobody need be told of a machine whose clock is off by no more. */
     static final Duration HARMLESS = Duration.ofMinutes(1);
 
+    /** A machine without a battery for its clock boots with the time that it saved last, which may be shortly before the last block. */
+    private static final Duration LONGER_THAN_A_BOOT = Duration.ofMinutes(10);
+
     private final Supplier<Instant> machine;
     private final LongSupplier nanoTime;
     private final LongSupplier asleep;
@@ -139,6 +142,16 @@ public final class SteadyClock {
     /** The latest of these; 1970 without any. */
     public synchronized Instant past() {
         return past;
+    }
+
+    /**
+     * Whether the machine was up at that {@link #past}, as far as its clock tells: then it has neither started with an old time nor been set far ahead, and only the node is new.
+     */
+    public synchronized boolean hasRunSinceItsPast() {
+        Duration since = Duration.between(past, now());
+        Duration up = Duration.ofNanos(nanoTime.getAsLong() + asleep.getAsLong());
+        return since.compareTo(HARMLESS.negated()) >= 0
+                && since.plus(LONGER_THAN_A_BOOT).compareTo(up) <= 0;
     }
 
     /** The fault that an operator should set right, in words; empty while the machine's clock tells the time that the nodes go by. */

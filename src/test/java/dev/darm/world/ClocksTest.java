@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClocksTest {
 
@@ -15,7 +17,7 @@ class ClocksTest {
     private static final Duration YEAR = Duration.ofDays(400);
     private static final Reading RIGHT = new Reading(Duration.ZERO, Duration.ZERO);
 
-    private final Clocks clocks = new Clocks(4);
+    private final Clocks clocks = new Clocks(4, false);
 
     private Optional<Duration> after(Duration elapsed, Reading... readings) {
         return clocks.judge(List.of(readings), NOW, Instant.EPOCH, Instant.EPOCH.plus(elapsed));
@@ -116,7 +118,7 @@ class ClocksTest {
     }
 
     @Test
-    void oneWordThatATimeIsConfirmedLeadsNeitherAheadNorBehindTheLastBlockNorPastAnother() {
+    void oneWordThatATimeIsConfirmedLeadsNeitherAheadNorBehindTheLastBlock() {
         Instant lately = NOW.minus(Duration.ofDays(2));
         Duration day = Duration.ofDays(-1);
 
@@ -124,8 +126,28 @@ class ClocksTest {
         assertThat(withLastBlock(lately, RIGHT, RIGHT, confirmed(YEAR.negated())))
                 .contains(Duration.ZERO);
         assertThat(withLastBlock(Instant.EPOCH, RIGHT, RIGHT, confirmed(day))).contains(Duration.ZERO);
-        assertThat(withLastBlock(lately, RIGHT, confirmed(Duration.ZERO), confirmed(day)))
-                .contains(Duration.ZERO);
+    }
+
+    @Test
+    void aNodeThatStartsOnAMachineThatRanOnIsNotLedAheadByFewButMayStillGoBack() {
+        Clocks ranOn = new Clocks(4, true);
+        Reading ahead = new Reading(YEAR, YEAR);
+        Duration hour = Duration.ofHours(-1);
+        Instant lately = NOW.minus(Duration.ofHours(2));
+
+        assertThat(ranOn.judge(List.of(RIGHT, ahead, ahead), NOW, lately, Instant.EPOCH))
+                .isEmpty();
+        assertThat(ranOn.judge(List.of(RIGHT, confirmed(Duration.ZERO), confirmed(hour)), NOW, lately, Instant.EPOCH))
+                .contains(hour);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT1H, PT2H, true", "PT20S, PT1M, false", "P400D, P30D, false", "-PT3H, P30D, false"})
+    void aMachineHasRunOnWhereItWasUpWellBeforeTheLastBlock(Duration sinceTheBlock, Duration up, boolean ranOn) {
+        SteadyClock clock = new SteadyClock(() -> NOW, up::toNanos);
+        clock.hasBeen(NOW.minus(sinceTheBlock));
+
+        assertThat(clock.hasRunSinceItsPast()).isEqualTo(ranOn);
     }
 
     @Test

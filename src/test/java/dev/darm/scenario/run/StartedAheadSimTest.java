@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulated")
 class StartedAheadSimTest {
@@ -56,13 +57,14 @@ class StartedAheadSimTest {
         }
     }
 
-    @Test
-    void twoNodesThatStartAheadGoByTheOneThatRanOn() {
+    @ParameterizedTest
+    @ValueSource(strings = {"started-ahead", "started-ahead-all-anew"})
+    void twoNodesThatStartAheadGoByTheOneThatRanOn(String scenario) {
         DaysAhead ahead = new DaysAhead();
 
         RunResult run = Simulation.run(
                 Scenario.read(
-                        Path.of("src/test/resources/dev/darm/scenario/run/started-ahead.conf"), Path.of(""), Set.of()),
+                        Path.of("src/test/resources/dev/darm/scenario/run", scenario + ".conf"), Path.of(""), Set.of()),
                 1,
                 RunOptions.quiet().checking(List.of(ahead)));
 
