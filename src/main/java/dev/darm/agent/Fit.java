@@ -112,7 +112,7 @@ final class Fit {
 
     /** Before it may stand the number and the title of its clause. */
     private static final Pattern LAID_DOWN = Pattern.compile(
-            "(?<title>[^:]{1,120}: )?[\\d. ]{0,12}+The (?<role>[\\p{L} -]{3,40}?) (?:shall|must) (?!(?:\\p{Ll}+ly )?(?:be|remain) (?!responsible|in charge))");
+            "(?<title>[^:]{1,120}: )?[\\d. ]{0,12}+(?:\\(?\\w{1,3}\\) )?The (?<role>[\\p{L} -]{3,40}?) (?:shall|must) (?!(?:\\p{Ll}+ly )?(?:be|remain) (?!responsible|in charge))");
 
     private static final Pattern CALLED = Pattern.compile("\\b(?:named?|called)\\b");
     private static final Pattern ARTICLE = Pattern.compile("^(?:the|an?) ");

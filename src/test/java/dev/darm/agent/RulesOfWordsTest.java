@@ -50,6 +50,7 @@ class RulesOfWordsTest {
                     Who is the treasurer?  | Treasurer (Ada Holm): The Treasurer shall keep the books.       | false
                     Who is the chair?      | The Chair shall initially be the President of the Club.         | false
                     Who is the maintainer? | The Home Assistant maintainer is Ada Holm.                      | false
+                    Who is the treasurer?  | (d) The treasurer shall receive all money of the Club.          | true
                     Who is the treasurer?  | The Treasurer shall be Ada Holm.                                | false
                     """)
     void neitherADeputyNorADutyTellsWhoHasARole(String asked, String claim, boolean beside) {

@@ -15,6 +15,9 @@ final class HtmlBlocks {
     private static final Pattern TAG = Pattern.compile(
             "(?i)<(/?)(div|section|article|main|aside|header|footer|center|details|summary|p|ul|ol|li|h[1-6])(?:\\s[^<>]{0,500})?>");
 
+    /** One of the things that a form offers. */
+    private static final Pattern OPTION = Pattern.compile("(?i)<option(?:\\s[^<>]{0,500})?>([^<>]{1,500})</option>");
+
     private static final Pattern HEADING_END = Pattern.compile("(?i)</h[1-6]>");
 
     /** A tag whose attributes go on in the next line. */
@@ -79,6 +82,8 @@ final class HtmlBlocks {
             if (text.isEmpty()) return "";
         }
         inTag = false;
+        Matcher option = OPTION.matcher(text);
+        if (option.matches()) return "- " + option.group(1);
         boolean begins = TAG.matcher(text).lookingAt() && (open > 0 || BlockMarks.indent(line) < 2);
         if (text.isEmpty() || !begins && !(tagged && open > 0)) {
             tagged = false;

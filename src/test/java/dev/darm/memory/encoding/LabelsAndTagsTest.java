@@ -208,6 +208,18 @@ class LabelsAndTagsTest {
     }
 
     @Test
+    void theOptionsOfAFormAreNoKeyAndItsValue() {
+        assertThat(ReadClaims.texts("a.md", """
+                # Dues
+
+                <select name="what">
+                  <option value="a">Annual $60.00 USD</option>
+                  <option value="b">Late Fee $4.00 USD</option>
+                </select>
+                """)).isNotEmpty().noneMatch(claim -> claim.contains("USD: Late"));
+    }
+
+    @Test
     void aHeadingWithinATagOfSeveralLinesIsOne() {
         assertThat(ReadClaims.placed("a.md", """
                 <h3>
