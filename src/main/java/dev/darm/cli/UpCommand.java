@@ -97,6 +97,7 @@ final class UpCommand implements Callable<Integer> {
         Thread onInterrupt = new Thread(() -> interrupted(started, out), "on-interrupt");
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         for (NodeProcess process : deployment.processes()) if (start(process, out)) started.add(process);
+        boolean someRan = started.size() < deployment.processes().size();
         if (deployment.encoder().isPresent()) startEncoder(deployment.encoder().get(), started, out);
         Arrivals arrivals = new Arrivals(deployment, out);
         long mostNanos = timeout == null ? Long.MAX_VALUE : timeout.nanos();
@@ -116,8 +117,10 @@ final class UpCommand implements Callable<Integer> {
         out.println(nodes == 1 ? "The node is ready." : "All " + nodes + " nodes are ready.");
         StaleTokens.of(deployment).ifPresent(out::println);
         out.flush();
-        Optional<JsonNode> status = new NodeApi(deployment.addresses(), deployment.token())
-                .getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10));
+        NodeApi api = new NodeApi(deployment.addresses(), deployment.token());
+        if (someRan) tellOfASplit(deployment, api, out);
+        Optional<JsonNode> status =
+                api.getFrom(deployment.addresses().getFirst(), "/darm/status", Duration.ofSeconds(10));
         status.ifPresent(told -> LostVotes.of(deployment.contacts(), told).forEach(out::println));
         out.flush();
         // the mark of the first start does not go along when data folders are moved
@@ -131,6 +134,13 @@ final class UpCommand implements Callable<Integer> {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         }
         return ExitCode.OK.code();
+    }
+
+    private static void tellOfASplit(Deployment deployment, NodeApi api, PrintWriter out) {
+        SplitFleet.of(deployment.addresses().parallelStream()
+                        .flatMap(address -> api.getFrom(address, "/darm/status", NodeApi.LOOK).stream())
+                        .toList())
+                .ifPresent(out::println);
     }
 
     private void awaitAll(Deployment deployment, Arrivals arrivals, long mostNanos, PrintWriter out)
