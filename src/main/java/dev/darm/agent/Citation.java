@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param page from 1; empty where the document has none
  * @param wording of the claim there, which may have other capitals: an edit from "10 Mb" to "10 MB" makes no other claim
  */
-public record Citation(SourceRef source, OptionalInt page, String wording) {
+public record Citation(SourceRef source, String heading, OptionalInt page, String wording) {
 
     /** A claim ends with words of its passage, whatever was written before it. */
     private static final int TAIL_CHARS = 40;
@@ -34,17 +34,19 @@ public record Citation(SourceRef source, OptionalInt page, String wording) {
         SourceRef then = known.source();
         List<Passage> near = around(then.line(), document);
         return stayed(then, near)
-                .map(same -> at(same, claim, document))
+                .map(same -> at(same, known.heading(), claim, document))
                 .or(() -> moved(claim, known, near)
                         .filter(found -> found.heading().equals(known.heading()))
-                        .map(found -> at(found.source(), found.claim().text(), document)))
-                .or(() -> stayed(then, document).map(same -> at(same, claim, document)))
+                        .map(found -> at(
+                                found.source(), found.heading(), found.claim().text(), document)))
+                .or(() -> stayed(then, document).map(same -> at(same, known.heading(), claim, document)))
                 .or(() -> moved(claim, known, document)
-                        .map(found -> at(found.source(), found.claim().text(), document)));
+                        .map(found -> at(
+                                found.source(), found.heading(), found.claim().text(), document)));
     }
 
-    private static Citation at(SourceRef source, String wording, List<Passage> document) {
-        return new Citation(source, PageMarks.of(source.line(), document), wording);
+    private static Citation at(SourceRef source, String heading, String wording, List<Passage> document) {
+        return new Citation(source, heading, PageMarks.of(source.line(), document), wording);
     }
 
     private static List<Passage> around(int line, List<Passage> document) {

@@ -70,10 +70,10 @@ final class MixUps {
     private static final Pattern OF_AN_END = Pattern.compile("(?i)exit|return|code|status|error|diagnos|terminat");
 
     private static final Pattern REPORTED_QUESTION = Pattern.compile(
-            "(?<!\\b(?:is|are|was|were|be|been|being|get|when|When|if|If) )\\b(?:asked|wondered|[ie]nquired|wanted to know) (?<word>who|what|when|where|why|how|which)\\b");
+            "(?<!\\b(?:is|are|was|were|be|been|being|get|when|When|if|If|who|that) )\\b(?:asked|wondered|[ie]nquired|wanted to know) (?<word>who|what|when|where|why|how|which)\\b");
     private static final Pattern OF_ASKING = Pattern.compile("(?i)\\b(?:ask|wonder|[ie]nquir|question|want)");
     private static final Pattern REPLY = Pattern.compile(
-            "[;:(\\u2013\\u2014]\\s|[.?!]\\s+\\S|\\b(?:said|says|repli|answer|respon|explain|told|confirm|learn|heard|turn)");
+            "[;:(\\u2013\\u2014]\\s|[.?!]\\s+\\S|\\b(?:(?<=, )(?:and|but|which|so|namely)\\b|said|says|repli|answer|respon|explain|told|confirm|learn|heard|turn)");
 
     /** In characters: a longer question has too many names for these rules. */
     private static final int LONGEST_QUESTION = 200;

@@ -43,8 +43,8 @@ final class Reversal {
             "\\b[Ff]rom (?:the )?(\\p{L}++(?: \\p{Lu}\\p{L}*+){0,2}) to (?:the )?(\\p{L}++(?: \\p{Lu}\\p{L}*+){0,2})");
 
     /** A distance is the same both ways, and a way back is asked for by the way there. */
-    private static final Pattern EITHER_WAY =
-            Pattern.compile("(?i)\\b(?:far|distance|km|kilomet\\w++|miles|back|return|vice versa|both|either)\\b");
+    private static final Pattern EITHER_WAY = Pattern.compile(
+            "(?i)\\b(?:far|distance|km|kilomet\\w++|miles|back|return|vice versa|both|either|each (?:way|direction)|round.?trip|reverse|met(?:re|er)s|feet)\\b");
 
     /** In words. */
     private static final int LONGEST_SUBJECT = 3;

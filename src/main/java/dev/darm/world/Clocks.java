@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds out what time it is, from what the nodes of a cluster read: each its machine's clock, and the {@link SteadyClock} that
@@ -81,8 +82,10 @@ public final class Clocks {
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
         patient = false;
         confirmed |= mostOfTheDeploymentAgree(readings);
-        return earlierAndConfirmed(readings, now, past)
-                .or(() -> weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset)));
+        Optional<Duration> ofMost =
+                weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset));
+        return Stream.concat(ofMost.stream(), earlierAndConfirmed(readings, now, past).stream())
+                .min(Comparator.naturalOrder());
     }
 
     /** Whether more than half of the deployment have gone by one time with this node: since its start, or at the last block, where its machine has run on. */
@@ -111,6 +114,11 @@ public final class Clocks {
      */
     private Optional<Duration> earlierAndConfirmed(Collection<Reading> readings, Instant now, Instant past) {
         if (confirmed || !past.isAfter(EARLIEST)) return Optional.empty();
+        // machines without a time server differ by seconds, and still tell which day it is
+        long likeThisNode = readings.stream()
+                .filter(one -> one.machine().abs().compareTo(SteadyClock.HARMLESS) <= 0)
+                .count();
+        if (likeThisNode > nodes / 2) return Optional.empty();
         return readings.stream()
                 .filter(Reading::confirmed)
                 .map(Reading::steady)

@@ -57,6 +57,12 @@ class CitationOfClaimTest {
     }
 
     @Test
+    void oneThatStandsUnderAnotherHeadingNowIsCitedWithThat() {
+        assertThat(cited("## Well\n\n" + CLAIM, "## Pond\n\n\n" + CLAIM).map(Citation::heading))
+                .contains("Pond");
+    }
+
+    @Test
     void oneThatIsEditedOutHasNone() {
         assertThat(cited(CLAIM, "The pump lasts for a year.")).isEmpty();
     }

@@ -78,6 +78,8 @@ class NearMissesTest {
         Who keeps the key of the hall?         | A member asked who keeps the key of the hall now.   | true
         Who keeps the key of the hall?         | Ivo asked who keeps the key of the hall; Ada does.  | false
         Who asked about the key of the hall?   | Ivo asked who keeps the key of the hall.            | false
+        Who keeps the key of the hall?         | Ivo asked who would keep the key, and Ada offered.  | false
+        How long is the bus from Farley to Elstow? | The bus from Elstow to Farley takes an hour each way. | false
         What do I owe Ivo?                     | Ivo owes me 40 euros.                               | true
         Who owes me money?                     | I owe Ivo 40 euros.                                 | true
         What do I owe Ivo?                     | I owe Ivo 9 euros, and he owes me a beer.           | false

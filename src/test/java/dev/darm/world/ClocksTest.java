@@ -151,6 +151,23 @@ class ClocksTest {
     }
 
     @Test
+    void suchAWordNeitherSetsMostMachinesBackNorHoldsANodeAhead() {
+        Duration seconds = Duration.ofSeconds(10);
+        Reading right = new Reading(YEAR.negated(), YEAR.negated());
+        Instant longAgo = NOW.minus(YEAR).minusSeconds(100);
+
+        assertThat(withLastBlock(longAgo, RIGHT, RIGHT, new Reading(seconds, seconds), confirmed(YEAR.negated())))
+                .isEmpty();
+        assertThat(new Clocks(7, false)
+                        .judge(
+                                List.of(RIGHT, confirmed(Duration.ZERO), right, right, right),
+                                NOW,
+                                longAgo,
+                                Instant.EPOCH))
+                .contains(YEAR.negated());
+    }
+
+    @Test
     void nobodyIsAskedTwiceWhereClocksAgree() {
         assertThat(clocks.needsConfirmations(List.of(RIGHT, RIGHT))).isFalse();
         assertThat(clocks.needsConfirmations(List.of(RIGHT, RIGHT, RIGHT, new Reading(YEAR, YEAR))))

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ final class AssistantChats {
 
     /** The notices, commands and their output that Claude Code puts into a turn of its user. */
     private static final Pattern OF_THE_PROGRAM = Pattern.compile(
-            "(?sm)^[ \\t]*+(?:<(task-notification|system-reminder|command-(?:name|message|args)|local-command-\\w++|bash-\\w++|ide_\\w++)>.*?(?:</\\1>|\\z)"
+            "(?m)(?:^|\\G)[ \\t]*+(?:<(task-notification|system-reminder|command-(?:name|message|args)|local-command-(?:stdout|stderr|caveat)|bash-(?:input|stdout|stderr)|ide_(?:opened_file|selection))>"
                     + "|\\[Request interrupted by user[^]]{0,40}])");
 
     /** The marks of a record that has the role of the user, and that the program wrote. */
@@ -85,7 +86,10 @@ final class AssistantChats {
     /** Those that stand in no conversation: the file is one. */
     private final Conversation loose = new Conversation();
 
-    /** @param day as in ISO 8601, perhaps with a time behind it; empty when it is not known */
+    /**
+     * @param text empty where the program spoke in the role of the user
+     * @param day as in ISO 8601, perhaps with a time behind it; empty when it is not known
+     */
     private record Turn(String id, boolean user, String text, String day) {}
 
     /** The turns of one conversation, as they come. */
@@ -180,9 +184,10 @@ final class AssistantChats {
                 .filter(words -> !words.isBlank())
                 .findFirst()
                 .orElse("");
-        if (USERS.contains(role)) {
-            if (NOT_TYPED.stream().anyMatch(mark -> record.path(mark).asBoolean())) return Optional.empty();
-            if (record.has("sessionId")) text = typed(text);
+        if (USERS.contains(role) && !text.isEmpty()) {
+            if (NOT_TYPED.stream().anyMatch(mark -> record.path(mark).asBoolean())) text = "";
+            else if (record.has("sessionId")) text = typed(text);
+            if (text.isEmpty()) return Optional.of(new Turn(first(record, "uuid"), true, "", day(record)));
         }
         for (JsonNode attached : message.path("attachments"))
             if (PASTED.matcher(attached.path("file_name").asText("")).matches())
@@ -192,12 +197,26 @@ final class AssistantChats {
                 : Optional.of(new Turn(first(record, "uuid"), USERS.contains(role), text, day(record)));
     }
 
-    /** {@code turn} without the words {@linkplain #OF_THE_PROGRAM of the program}, whose tags may follow one another in a line. */
+    /** {@code turn} without the words {@linkplain #OF_THE_PROGRAM of the program}; the arguments of a command are the user's, and so is a tag that nothing closes. */
     private static String typed(String turn) {
-        return OF_THE_PROGRAM
-                .matcher(turn.replaceAll("(</(?:bash|command|local-command)-\\w++>)<", "$1\n<"))
-                .replaceAll("")
-                .strip();
+        StringBuilder typed = new StringBuilder();
+        Set<String> unclosed = new HashSet<>();
+        Matcher own = OF_THE_PROGRAM.matcher(turn);
+        int kept = 0;
+        for (int from = 0; own.find(from); ) {
+            String tag = own.group(1);
+            String close = tag == null ? "" : "</" + tag + ">";
+            int end = unclosed.contains(close) ? -1 : turn.indexOf(close, own.end());
+            if (end < 0) {
+                unclosed.add(close);
+                from = own.end();
+                continue;
+            }
+            typed.append(turn, kept, own.start());
+            if ("command-args".equals(tag)) typed.append(turn, own.end(), end);
+            kept = from = end + close.length();
+        }
+        return typed.append(turn, kept, turn.length()).toString().strip();
     }
 
     private static String text(JsonNode content) {
@@ -234,12 +253,14 @@ final class AssistantChats {
     }
 
     private void write(String title, String id, List<Turn> turns) throws IOException, NotConverted {
-        if (turns.isEmpty()) return;
+        if (turns.stream().allMatch(turn -> turn.text.isEmpty())) return;
         StringBuilder body = new StringBuilder();
         String question = "";
         for (int at = 0; at < turns.size(); at++) {
             Turn turn = turns.get(at);
-            if (isRejected(turns, at)) continue;
+            // the next reply is to that, and not to the question before it
+            if (turn.text.isEmpty()) question = "";
+            if (turn.text.isEmpty() || isRejected(turns, at)) continue;
             boolean replies = !turn.user || isRejected(turns, at - 1);
             body.append(turn.user ? "## User\n\n" : "## Assistant\n\n");
             if (!replies) question = lastQuestion(turn.text);

@@ -236,8 +236,17 @@ final class MailReply {
         // replies between the quotes stand within Gmail's frame around them, behind the line that leads them in
         for (Element frame :
                 page.select("div.gmail_quote:has(> blockquote.gmail_quote)").not(passesOn)) {
-            while (!frame.childNode(0).nameIs("blockquote")) frame.childNode(0).remove();
-            frame.removeClass("gmail_quote");
+            List<Node> all = List.copyOf(frame.childNodes());
+            List<Node> above =
+                    all.stream().takeWhile(node -> !node.nameIs("blockquote")).toList();
+            String lead = above.stream()
+                    .map(node -> node instanceof Element element ? element.text() : node.nodeValue())
+                    .collect(Collectors.joining(" "))
+                    .strip();
+            if (lead.length() > LONGEST_LEAD_IN
+                    || !lead.isEmpty() && !LEADS_IN.matcher(lead).matches()) continue;
+            frame.empty().removeClass("gmail_quote");
+            all.subList(above.size(), all.size()).forEach(frame::appendChild);
         }
         page.select(QUOTES).not(passesOn).remove();
         page.select(".gmail_attr").forEach(fields -> {

@@ -80,7 +80,12 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
 
     private int font;
     private boolean checkBox;
-    private final List<String> choices = new ArrayList<>();
+    private final List<StringBuilder> choices = new ArrayList<>();
+
+    /** The entry that stands for the result of a field unless that has text, and in how many groups that result lies. */
+    private String chosen = "";
+
+    private int groupsOfTheResult;
 
     /** Of the open field: 1 where its box is ticked, or the place of the entry that is chosen. */
     private int result;
@@ -112,6 +117,10 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
 
     @Override
     public void processGroupEnd() {
+        if (!chosen.isEmpty() && outer.size() == groupsOfTheResult) {
+            processString(chosen);
+            chosen = "";
+        }
         if (!arounds.isEmpty() && arounds.element().groups() == outer.size()) {
             endParagraph();
             Around around = arounds.pop();
@@ -130,10 +139,11 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
             fonts.merge(font, written.replace(";", ""), String::concat);
             return;
         }
-        if (look.contains(Look.CHOICE) && !choices.isEmpty()) choices.add(choices.removeLast() + written);
+        if (look.contains(Look.CHOICE) && !choices.isEmpty()) choices.getLast().append(written);
         String text = SymbolFonts.shown(
                 look.contains(Look.SYMBOL) ? "Symbol" : look.contains(Look.DINGBATS) ? "Wingdings" : "", written);
         if (look.contains(Look.SKIPPED) || look.contains(Look.HIDDEN) || look.contains(Look.DELETED)) return;
+        if (!text.isBlank()) chosen = "";
         if (look.contains(Look.MARK)) {
             mark.append(text);
             return;
@@ -193,14 +203,13 @@ final class RichTextMarkdown extends RtfListenerAdaptor {
             case ffdefres -> result = resultSet ? result : parameter;
             case ffl -> {
                 look.add(Look.CHOICE);
-                choices.add("");
+                choices.add(new StringBuilder());
             }
             case fldrslt -> {
                 if (checkBox) paragraph.appendText(result == 1 ? "\u2612 " : "\u2610 ");
                 else if (result >= 0 && result < choices.size()) {
-                    processString(choices.get(result));
-                    // some programs write it once more
-                    look.add(Look.SKIPPED);
+                    chosen = choices.get(result).toString();
+                    groupsOfTheResult = outer.size();
                 }
                 choices.clear();
                 checkBox = false;

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Word file (ECMA-376) as HTML and so as Markdown. Its styles say what is a heading, its notes stand at the end, and what was deleted under
@@ -193,7 +194,7 @@ final class WordMarkdown {
             switch (element.tagName()) {
                 case "w:t" -> out.appendText(SymbolFonts.shown(font(from), element.wholeText()));
                 case "w:sym" -> out.appendText(symbol(element));
-                case "w:ffData" -> out.appendText(formField(element));
+                case "w:ffData" -> out.appendText(hasAResult(from.parent()) ? "" : formField(element));
                 case "m:oMath" -> out.appendText(Formula.behind(out.wholeText(), element));
                 case "w:tab" -> out.appendText(" ");
                 case "w:noBreakHyphen" -> out.appendText("-");
@@ -213,6 +214,18 @@ final class WordMarkdown {
                 default -> inline(element, out);
             }
         }
+    }
+
+    /** Whether the runs behind {@code begin} have text before the field ends, as some programs write it. */
+    private static boolean hasAResult(@Nullable Element begin) {
+        if (begin == null || begin.getElementsByTag("w:fldChar").size() > 1) return false;
+        for (Element run = begin.nextElementSibling(); run != null; run = run.nextElementSibling()) {
+            if (!run.getElementsByTag("w:t").text().isBlank()
+                    || !run.getElementsByTag("w:sym").isEmpty()) return true;
+            if (run.getElementsByTag("w:fldChar").stream()
+                    .anyMatch(mark -> !mark.attr("w:fldCharType").equals("separate"))) break;
+        }
+        return false;
     }
 
     /** A box to tick and a list to choose from have no text of their own in the forms of Word before 2007, which later ones still write. */

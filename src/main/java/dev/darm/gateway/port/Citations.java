@@ -110,7 +110,7 @@ final class Citations {
     List<SourceView> sources(Said said) {
         return said.mentions().stream()
                 .map(one -> Optional.ofNullable(found.get(new Place(said.claim(), one.source())))
-                        .map(now -> MemoryViews.source(new Mention(now.source(), one.heading()), now.page()))
+                        .map(now -> MemoryViews.source(new Mention(now.source(), now.heading()), now.page()))
                         .orElseGet(() -> MemoryViews.source(one)))
                 .toList();
     }

@@ -40,7 +40,8 @@ final class ChatPassages {
     private static final String STAMP =
             "[\\[(]?(?:(\\d{4})-(\\d{2})-(\\d{2})[T\\s]\\s?|\\p{Lu}\\p{Ll}{2} \\d{2} |\\d{2} \\p{Lu}\\p{Ll}{2} )?(\\d{1,2}):(\\d{2})(?::\\d{2})?(?:\\.\\d{1,6})?(?:Z|[+-]\\d{2}:?\\d{2})?(?:[\\s\\u202F]([AP])M(?=[\\])]| [<\u2190\u2192\u21D0\u21D2]))?[\\])]?\\s+";
 
-    private static final Pattern LOGGED = Pattern.compile(STAMP + "<\\s?[@+%&~\u2022]?([^<>\\s]{1,40})>\\s?(.*)");
+    private static final Pattern LOGGED =
+            Pattern.compile(STAMP + "<\\s?[@+%&~\u2022]?([^<>\\s]{1,40})>(?:\\s|(?!.*</))(.*)");
 
     /** A program that brings the messages of another network, each behind the name of its author. Anybody else who writes so quotes. */
     private static final Pattern BRIDGE =

@@ -122,7 +122,7 @@ final class InnerPoints {
         for (BeforeAPoint one :
                 List.of(BEFORE_A_NUMBER, BEFORE_A_NOUN, COMPASS, BELONGING, OPENS_A_NAME, WITHIN_A_PHRASE))
             kept = one.replaced(kept, found -> POINT);
-        kept = TITLE_OF_A_SECTION.matcher(kept).replaceAll(POINT);
+        kept = TITLE_OF_A_SECTION.matcher(kept).replaceAll("$1:");
         kept = YES.matcher(kept).replaceFirst(POINT);
         if (kept.contains("? ")) kept = CASE_ASKED.matcher(kept).replaceAll("$1\uFF1F");
         if (kept.contains("? ")) kept = BEFORE_A_DASH.matcher(kept).replaceAll("\uFF1F");

@@ -37,7 +37,7 @@ final class MarkdownLines {
 
     /** {@code ##Rules}, which older programs take for a heading; with one mark it is a tag, and with two before a small letter a channel of IRC. */
     private static final Pattern CRAMPED_HEADING = Pattern.compile(
-            "^(#{2,6})(?=(?:\\d{1,2}\\. )?(?:\\p{Lu}\\p{L}|(?<=###)\\p{L})[^.]{0,80}$|\\[[^]]{1,80}]\\([^)]{1,200}\\)\\s*+$)");
+            "^(#{2,6})(?=(?:\\d{1,2}\\. )?(?:\\p{Lu}\\p{Ll}[^.]{0,80}|(?:\\p{Lu}{2}|(?<=###)\\p{L})[^.:=\\s]{0,40}+(?: [^.:=\\s]{1,40}+){0,3}\\s*+)$|\\[[^]]{1,80}]\\([^)]{1,200}\\)\\s*+$)");
 
     /** A question with its answer in one line: the question alone would be left out, and "Yes" says nothing without it. */
     private static final Pattern ANSWERED = Pattern.compile("^Q: ([^?]{5,200})\\? +A: ");

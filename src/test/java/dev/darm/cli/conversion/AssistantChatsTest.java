@@ -64,6 +64,23 @@ class AssistantChatsTest {
     }
 
     @Test
+    void aReplyToTheProgramIsNoneToTheQuestionBeforeAndWhatWasTypedStays() throws Exception {
+        String turn = "{\"sessionId\": \"s\", \"message\": {\"role\": \"%s\", \"content\": \"%s\"}}\n";
+
+        assertThat(read(turn.formatted("user", "Did the backup run?")
+                                + turn.formatted("user", "<task-notification>A build ended.</task-notification>")
+                                + turn.formatted("assistant", "It failed at noon.")
+                                + turn.formatted(
+                                        "user",
+                                        "<command-name>/note</command-name><command-args>Use tape.</command-args>")
+                                + turn.formatted("user", "<bash-stdout> is a tag."))
+                        .getFirst()
+                        .text())
+                .contains("## Assistant\n\nIt failed at noon.", "## User\n\nUse tape.", "is a tag.")
+                .doesNotContain("/note");
+    }
+
+    @Test
     void aNameThatChatGptLinksStaysInItsSentence() throws Exception {
         String said =
                 "It is made by \\ue200entity\\ue202[\\\"company\\\",\\\"Drehwerk\\\",\\\"of lathes\\\"]\\ue201 in Graz.";

@@ -16,6 +16,8 @@ class WordAndBookTest {
 
     private static final ConversionLimits SMALL = new ConversionLimits(64, Duration.ofSeconds(60), 200_000, 100_000);
 
+    private static final String END_OF_A_FIELD = "<w:r><w:fldChar w:fldCharType=\"end\"/></w:r>";
+
     @TempDir
     Path folder;
 
@@ -58,7 +60,8 @@ class WordAndBookTest {
     }
 
     private static String field(String data) {
-        return "<w:r><w:fldChar w:fldCharType=\"begin\"><w:ffData>" + data + "</w:ffData></w:fldChar></w:r>";
+        return "<w:r><w:fldChar w:fldCharType=\"begin\"><w:ffData>" + data + "</w:ffData></w:fldChar></w:r>"
+                + END_OF_A_FIELD;
     }
 
     @Test
@@ -85,6 +88,19 @@ class WordAndBookTest {
                         + "{\\*\\ffl always}{\\*\\ffl never}}}}{\\fldrslt}} allowed.\\par}");
 
         assertThat(SampleFiles.text(file, FileFormat.RICH_TEXT)).isEqualTo("Fires are never allowed.");
+    }
+
+    @Test
+    void aResultThatIsWrittenOutStandsOnceAndHolds() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("a.rtf"),
+                "{\\rtf1 It is {\\field{\\*\\fldinst FORMDROPDOWN {\\*\\formfield{\\fftype2\\ffres25\\ffdefres0"
+                        + "{\\*\\ffl red}{\\*\\ffl green}}}}{\\fldrslt green}}.\\par}");
+        String list = field("<w:ddList><w:listEntry w:val=\"2\"/></w:ddList>");
+
+        assertThat(SampleFiles.text(file, FileFormat.RICH_TEXT)).isEqualTo("It is green.");
+        assertThat(line(run("Guests: ") + list.replace(END_OF_A_FIELD, run("2") + END_OF_A_FIELD)))
+                .isEqualTo("Guests: 2");
     }
 
     @Test

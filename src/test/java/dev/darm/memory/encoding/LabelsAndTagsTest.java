@@ -183,8 +183,8 @@ class LabelsAndTagsTest {
                                 "a.md",
                                 "Section 2.: Quorum. Twelve rowers must be present.\n\nSection 3. Notice of Meetings. It is posted in the hall.\n"))
                 .satisfiesExactly(
-                        one -> assertThat(one).endsWith("Quorum\u2024 Twelve rowers must be present."),
-                        one -> assertThat(one).endsWith("Notice of Meetings\u2024 It is posted in the hall."));
+                        one -> assertThat(one).endsWith("Quorum: Twelve rowers must be present."),
+                        one -> assertThat(one).endsWith("Notice of Meetings: It is posted in the hall."));
     }
 
     @Test
@@ -217,6 +217,14 @@ class LabelsAndTagsTest {
                   <option value="b">Late Fee $4.00 USD</option>
                 </select>
                 """)).isNotEmpty().noneMatch(claim -> claim.contains("USD: Late"));
+    }
+
+    @Test
+    void neitherAValueNorASentenceBehindThreeMarksIsAHeading() {
+        assertThat(ReadClaims.placed(
+                        "a.md",
+                        "# Shed\n\n###colour: green\n\n###the rake hangs behind the door\n\nThe roof is new.\n"))
+                .endsWith("7 [Shed] The roof is new.");
     }
 
     @Test
