@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -33,16 +34,16 @@ public record Citation(SourceRef source, String heading, OptionalInt page, Strin
     public static Optional<Citation> of(String claim, Mention known, List<Passage> document) {
         SourceRef then = known.source();
         List<Passage> near = around(then.line(), document);
+        Function<SourceRef, Citation> asKnown = same -> at(same, known.heading(), claim, document);
+        Function<ExtractedClaim, Citation> asFound =
+                found -> at(found.source(), found.heading(), found.claim().text(), document);
         return stayed(then, near)
-                .map(same -> at(same, known.heading(), claim, document))
+                .map(asKnown)
                 .or(() -> moved(claim, known, near)
                         .filter(found -> found.heading().equals(known.heading()))
-                        .map(found -> at(
-                                found.source(), found.heading(), found.claim().text(), document)))
-                .or(() -> stayed(then, document).map(same -> at(same, known.heading(), claim, document)))
-                .or(() -> moved(claim, known, document)
-                        .map(found -> at(
-                                found.source(), found.heading(), found.claim().text(), document)));
+                        .map(asFound))
+                .or(() -> stayed(then, document).map(asKnown))
+                .or(() -> moved(claim, known, document).map(asFound));
     }
 
     private static Citation at(SourceRef source, String heading, String wording, List<Passage> document) {

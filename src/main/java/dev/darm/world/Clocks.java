@@ -81,7 +81,7 @@ public final class Clocks {
                         readings.stream().map(Reading::steady).toList(), furthestBack)
                 .filter(offset -> now.plus(offset).isAfter(EARLIEST));
         patient = false;
-        confirmed |= mostOfTheDeploymentAgree(readings);
+        confirmed |= agree(readings, nodes / 2 + 1);
         Optional<Duration> ofMost =
                 weighed(machine, steady, elapsed).filter(offset -> !isLedAheadByFew(readings, offset));
         return Stream.concat(ofMost.stream(), earlierAndConfirmed(readings, now, past).stream())
@@ -93,19 +93,14 @@ public final class Clocks {
         return confirmed || ranOn;
     }
 
-    /** Whether the verdict on these readings may depend on which of them are {@linkplain Reading#confirmed confirmed}. */
+    /** Whether the verdict on these readings may depend on which of them are {@linkplain Reading#confirmed confirmed}; this node's own is among them. */
     public boolean needsConfirmations(Collection<Reading> readings) {
-        return !confirmed
-                && !mostOfTheDeploymentAgree(readings)
-                && readings.stream()
-                        .anyMatch(one -> readings.stream()
-                                .anyMatch(
-                                        other -> SteadyClock.isJump(one.steady().minus(other.steady()))));
+        return !confirmed && !agree(readings, nodes / 2 + 1) && !agree(readings, readings.size());
     }
 
-    private boolean mostOfTheDeploymentAgree(Collection<Reading> readings) {
-        return middle(readings.stream().map(Reading::steady).toList(), nodes / 2 + 1)
-                .isPresent();
+    /** Whether {@code needed} of the nodes go by one time. */
+    private static boolean agree(Collection<Reading> readings, int needed) {
+        return middle(readings.stream().map(Reading::steady).toList(), needed).isPresent();
     }
 
     /**

@@ -81,10 +81,8 @@ final class WordMarkdown {
     }
 
     private static boolean hasLostItsEnd(Element block) {
-        Element properties = block.firstElementChild();
-        return properties != null
-                && properties.tagName().equals("w:pPr")
-                && properties.selectFirst("> w|rPr > :is(w|del, w|moveFrom)") != null;
+        Element properties = WordStyles.properties(block, "w:pPr");
+        return properties != null && properties.selectFirst("> w|rPr > :is(w|del, w|moveFrom)") != null;
     }
 
     /** A heading and a whole sentence need nothing of what follows. */
@@ -241,8 +239,8 @@ final class WordMarkdown {
     }
 
     private static String font(Element run) {
-        Element properties = run.firstElementChild();
-        if (properties == null || !properties.tagName().equals("w:rPr")) return "";
+        Element properties = WordStyles.properties(run, "w:rPr");
+        if (properties == null) return "";
         return properties.getElementsByTag("w:rFonts").stream()
                 .filter(fonts -> fonts.parent() == properties)
                 .map(fonts -> fonts.attr("w:ascii"))

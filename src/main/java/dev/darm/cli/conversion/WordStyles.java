@@ -70,8 +70,9 @@ final class WordStyles {
                 != (around != null && sets(value(around, "w:pStyle"), property));
     }
 
+    /** The first child of a paragraph or a run, where it has that name; else null. */
     @Nullable
-    private static Element properties(Element of, String name) {
+    static Element properties(Element of, String name) {
         Element first = of.firstElementChild();
         return first != null && first.tagName().equals(name) ? first : null;
     }
