@@ -84,6 +84,19 @@ public record LedgerStatus(
                 .sum();
     }
 
+    /** Whether the connected validators can decide a block. */
+    public boolean hasQuorumInReach() {
+        return powerInReach() >= quorumPower();
+    }
+
+    /** The names of the validators that are not connected. */
+    public List<String> outOfReach() {
+        return validators.stream()
+                .filter(seat -> !seat.connected())
+                .map(Seat::name)
+                .toList();
+    }
+
     /** A validator as this node sees it: whether it is connected, and how far its chain is known to reach (−1: unknown). */
     public record Seat(String name, PublicKey key, int power, boolean connected, long height) {}
 }

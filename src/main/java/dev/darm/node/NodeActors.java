@@ -13,6 +13,7 @@ import dev.darm.fabric.PowerWatch;
 import dev.darm.fabric.group.GroupKeeper;
 import dev.darm.fabric.group.GroupSettings;
 import dev.darm.gateway.port.GatewayDoor;
+import dev.darm.gateway.port.Isolation;
 import dev.darm.gateway.port.NodeParts;
 import dev.darm.gateway.port.NodePort;
 import dev.darm.gateway.port.VitalsKeeper;
@@ -109,6 +110,9 @@ final class NodeActors {
         });
         chained.branches().ifPresent(branches -> context.spawn(ThumbsRecord.create(branches, own.recall()), "thumbs"));
         SharedMemoryActors shared = SharedMemoryActors.start(ground, own, chained.ledger(), heads);
+        Isolation isolation =
+                new Isolation(ground.world()::nanoTime, () -> asleep.now().keySet(), thaw::doubt);
+        context.spawn(QuorumWatch.create(chained.ledger(), own.shortTerm(), isolation), "quorum-watch");
         BranchBook book = new BranchBook(chained.branches(), chained.authors(), context.getSystem(), LOOK);
         Router router = new Router(ground.name(), RouterSettings.of(ground.darm()), ground.world(), book, models);
         RewardedPolicy policy = new RewardedPolicy(
@@ -157,6 +161,7 @@ final class NodeActors {
                                 Props.empty()),
                 asleep::now,
                 asleep::givenUp,
+                isolation,
                 ground.genesis());
         NodeParts parts = new NodeParts(
                 context.getSystem(),

@@ -3,6 +3,7 @@ package dev.darm.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.darm.gateway.port.Isolation;
 import dev.darm.ledger.LedgerStatus;
 import dev.darm.ledger.Validator;
 import dev.darm.memory.shortterm.StmShard;
@@ -11,7 +12,7 @@ import java.time.Duration;
 
 /**
  * Tells short-term memory whether this node can reach a quorum of validators, because lifetimes there run only while it
- * can: a day-long partition must not expire what waits for agreement.
+ * can: a day-long partition must not expire what waits for agreement. The gateway hears it too, for a note in its answers.
  */
 final class QuorumWatch {
 
@@ -26,7 +27,7 @@ final class QuorumWatch {
 
     private record Seen(LedgerStatus status) implements Command {}
 
-    static Behavior<Command> create(ActorRef<Validator.Command> ledger, StmShards shortTerm) {
+    static Behavior<Command> create(ActorRef<Validator.Command> ledger, StmShards shortTerm, Isolation isolation) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Look(), INTERVAL);
             ActorRef<LedgerStatus> seen = context.messageAdapter(LedgerStatus.class, Seen::new);
@@ -38,8 +39,8 @@ final class QuorumWatch {
                     })
                     .onMessage(Seen.class, status -> {
                         shortTerm.tellAll(
-                                new StmShard.QuorumReachable(status.status().powerInReach()
-                                        >= status.status().quorumPower()));
+                                new StmShard.QuorumReachable(status.status().hasQuorumInReach()));
+                        isolation.hear(status.status());
                         return Behaviors.same();
                     })
                     .build();

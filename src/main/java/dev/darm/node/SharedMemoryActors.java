@@ -84,7 +84,6 @@ record SharedMemoryActors(
                 "rules-switch");
         Optional<ActorRef<Forgetting.Command>> forgetting = ground.head()
                 .map(head -> context.spawn(Forgetting.create(head, heads, longTerm, ledger, settings), "forgetting"));
-        context.spawn(QuorumWatch.create(ledger, own.shortTerm()), "quorum-watch");
         Cluster cluster = Cluster.get(context.getSystem());
         context.spawn(
                 Replay.create(

@@ -6,6 +6,7 @@ import dev.darm.memory.recall.MeaningGap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Words for the documents and claims that the fleet was fed and does not know yet. */
@@ -13,10 +14,22 @@ public final class Learning {
 
     static final LearningView NOTHING = new LearningView(0, 0, null);
 
-    /** All that may yet change a search without a result: the backlog of the fleet, and that of this node's sentence encoder. */
-    record Pending(LearningView learning, MeaningGap gap) {
+    /**
+     * All that may yet change a reply: the backlog of the fleet, that of this node's sentence encoder, and what the node may have missed.
+     *
+     * @param isolation the {@linkplain Isolation#note note} on the last
+     */
+    record Pending(LearningView learning, MeaningGap gap, Optional<String> isolation) {
 
         static final Pending NONE = new Pending(NOTHING, MeaningGap.NONE);
+
+        Pending(LearningView learning, MeaningGap gap) {
+            this(learning, gap, Optional.empty());
+        }
+
+        Pending with(Optional<String> note) {
+            return new Pending(learning, gap, note);
+        }
 
         /** By words alone a poor find may have a fair score, so an encoder that is gone is always told of. */
         static Pending despiteAFind(MeaningGap gap) {
@@ -25,7 +38,9 @@ public final class Learning {
 
         /** The reason of an abstention with this; that tells of an encoder which is gone by itself. Null when there is nothing to say. */
         @Nullable
-        String behind(String reason) {
+        String behind(String given) {
+            String reason =
+                    isolation.map(note -> (closed(given) + " " + note).strip()).orElse(given);
             if (!isOver(learning) || gap.claims() == 0) return reason(reason, learning);
             return "%s Ask again later: %s."
                     .formatted(closed(reason), unread(gap.claims()))

@@ -152,8 +152,7 @@ public final class NodeParts {
 
         /** Whether memory has all that a quorum is known to have; a node is ready some blocks sooner. */
         boolean isLevel() {
-            return ledger.filter(chain ->
-                            chain.powerInReach() >= chain.quorumPower() && chain.height() >= chain.heightElsewhere())
+            return ledger.filter(chain -> chain.hasQuorumInReach() && chain.height() >= chain.heightElsewhere())
                     .flatMap(chain ->
                             longTerm.filter(memory -> memory.applied() >= chain.height() && memory.pending() == 0))
                     .isPresent();

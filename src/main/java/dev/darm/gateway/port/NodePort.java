@@ -91,6 +91,7 @@ public final class NodePort implements GatewayPort {
             ActorRef<VitalsKeeper.Command> vitals,
             Supplier<SortedMap<String, String>> asleep,
             Supplier<SortedMap<String, String>> givenUp,
+            Isolation isolation,
             Genesis genesis) {}
 
     private final ActorSystem<?> system;
@@ -202,9 +203,10 @@ public final class NodePort implements GatewayPort {
                         filter,
                         answer,
                         node,
-                        answer.abstained() && !answer.late()
-                                ? pending()
-                                : CompletableFuture.completedStage(Learning.Pending.NONE)))
+                        withIsolation(
+                                answer.abstained() && !answer.late()
+                                        ? pending()
+                                        : CompletableFuture.completedStage(Learning.Pending.NONE))))
                 .thenApply(answer -> {
                     meters.time(Meter.ANSWER_TIME, world.nanoTime() - asked);
                     if (answer.abstained()) meters.count(Meter.ABSTENTIONS, 1);
@@ -247,7 +249,8 @@ public final class NodePort implements GatewayPort {
                             // the finds are worth more than a remark on them
                             ? pending().exceptionally(failure -> Learning.Pending.NONE)
                             : gap().thenApply(Learning.Pending::despiteAFind);
-                    return shown.thenCombine(pending, (all, left) -> new FindsView(all, left.note(), node));
+                    return shown.thenCombine(
+                            withIsolation(pending), (all, left) -> new FindsView(all, left.note(), node));
                 });
     }
 
@@ -263,6 +266,10 @@ public final class NodePort implements GatewayPort {
 
     private CompletionStage<Learning.Pending> pending() {
         return learning(false).thenCombine(gap(), Learning.Pending::new);
+    }
+
+    private CompletionStage<Learning.Pending> withIsolation(CompletionStage<Learning.Pending> pending) {
+        return pending.thenApply(left -> left.with(rooms.isolation().note()));
     }
 
     private CompletionStage<MeaningGap> gap() {

@@ -95,18 +95,12 @@ record StatusViews(
 
     /** Why the chain does not move although something waits for it; null when it moves or has nothing to do. */
     private static @Nullable String waiting(LedgerStatus ledger, Map<String, Long> counts) {
-        List<String> away = ledger.validators().stream()
-                .filter(seat -> !seat.connected())
-                .map(LedgerStatus.Seat::name)
-                .toList();
-        long reach = ledger.powerInReach();
-        long needed = ledger.quorumPower();
-        if (reach < needed)
+        if (!ledger.hasQuorumInReach())
             return "validators with power %d of the %d that a block needs are in reach; out of reach: %s; waiting in short-term memory: %s"
                     .formatted(
-                            reach,
-                            needed,
-                            String.join(", ", away),
+                            ledger.powerInReach(),
+                            ledger.quorumPower(),
+                            String.join(", ", ledger.outOfReach()),
                             Plural.of(counts.getOrDefault("stm claims", 0L), "claim"));
         return ledger.isStuck() ? ledger.standing() : null;
     }

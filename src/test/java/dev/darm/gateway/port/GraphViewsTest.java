@@ -166,6 +166,7 @@ class GraphViewsTest {
                 all.narrow(),
                 TreeMap::new,
                 TreeMap::new,
+                null,
                 new Genesis("darm", NOW, heads, Optional.empty(), 1));
         StartGate open = new StartGate(null, null, null) {
             @Override
