@@ -348,6 +348,7 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         TimeOfQuestion timely = choice.timely();
         Sources sources = Sources.of(timely, context);
         Bridge.next(Bridge.all(inquiry.question(), timely.found(), desk.laws().now()), choice.direct())
+                .or(() -> ForeignKey.step(inquiry.question(), timely.found(), choice.direct()))
                 .ifPresentOrElse(
                         bridge -> follow(inquiry, List.of(bridge), new ToBeWritten(sources)),
                         () -> write(inquiry, sources));
@@ -432,7 +433,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
         Extraction.Outcome newest = choice.newer().updated(reached.outcome(), settings.caution());
         // a guess is no match for what plain claims say, be it that two are meant, or the other way round
         boolean open = bridges.isEmpty() && reached.steps().isEmpty();
-        Optional<Bridge> step = open ? Circumlocution.step(inquiry.question(), timely.found(), newest) : bridge;
+        Optional<Bridge> step = !open
+                ? bridge
+                : ForeignKey.step(inquiry.question(), timely.found(), newest)
+                        .or(() -> Circumlocution.step(inquiry.question(), timely.found(), newest));
         boolean unread =
                 newest instanceof Extraction.Supported && choice.newerToRead().isPresent();
         Extracted extracted = new Extracted(newest, both(remark, unread ? NewerAnswers.UNREAD : ""));
@@ -492,10 +496,10 @@ public final class Agent extends AbstractBehavior<Agent.Command> {
                         inquiry,
                         new Extracted(outcome, remark),
                         path.stream().map(Bridge::claim).toList());
-            case Extracted instead ->
+            case Extracted(var direct, String remark) ->
                 conclude(
                         inquiry.after(course -> course.then(Course.Kind.STEP, "that leads to no answer")),
-                        instead,
+                        new Extracted(bridge.insteadOf(outcome, direct), remark),
                         List.of());
         }
     }

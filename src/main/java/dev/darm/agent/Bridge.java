@@ -29,8 +29,15 @@ import java.util.regex.Pattern;
  * @param description the informative terms of the question that the name takes the place of
  * @param question what is left to ask
  * @param turned whether the claim has the relation the other way round, so that this is no step to take
+ * @param key where the name is that of a row: then that row answers, and the question is only words to find it by
  */
-record Bridge(Candidate claim, Set<String> description, String name, String question, boolean turned) {
+record Bridge(
+        Candidate claim,
+        Set<String> description,
+        String name,
+        String question,
+        boolean turned,
+        Optional<ForeignKey> key) {
 
     private static final Set<String> OWNING = Set.of("our", "my", "s");
     private static final Pattern WITHOUT_LAST_NAME = Pattern.compile("\\b\\p{Lu}\\p{Ll}++\\b(?! \\p{Lu})");
@@ -41,6 +48,10 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
 
     /** A longer text is no question that describes one thing. */
     static final int MOST_CHARS = 400;
+
+    Bridge(Candidate claim, Set<String> description, String name, String question, boolean turned) {
+        this(claim, description, name, question, turned, Optional.empty());
+    }
 
     /** The descriptions in {@code text} that {@code found} has a name for, in either direction. */
     static List<Bridge> all(String text, Found.Context found, List<RelationLaw> laws) {
@@ -128,6 +139,7 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
     /** The answer to what is left to ask, from all that was found for it but this step's own claim. A first name will do where nobody else has it. */
     Extraction.Outcome answer(TimeOfQuestion timely, double caution) {
         Found.Context found = timely.found();
+        if (key.isPresent()) return key.get().rows(found);
         boolean namesake = firstName().stream()
                 .anyMatch(first -> found.candidates().stream()
                         .flatMap(one ->
@@ -177,6 +189,15 @@ record Bridge(Candidate claim, Set<String> description, String name, String ques
                                 .results()
                                 .anyMatch(word -> word.group().equals(first)))
                         .isPresent();
+    }
+
+    /** The answer that is left where this step led to {@code outcome}, which is none: the row of a key comes nearer than what {@code direct} has. */
+    Extraction.Outcome insteadOf(Extraction.Outcome outcome, Extraction.Outcome direct) {
+        return key.isPresent()
+                        && outcome instanceof Extraction.Unsupported near
+                        && !near.nearest().isEmpty()
+                ? outcome
+                : direct;
     }
 
     /** {@code direct} as it stands where this step leads nowhere: what is said of somebody else is no answer, but only comes near; and so does the step. */
