@@ -5,6 +5,7 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.OwnWords;
 import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.encoding.ClaimExtractor;
@@ -60,6 +61,13 @@ final class Sayings {
 
     List<ExtractedClaim> places(Hash claimId) {
         return places.getOrDefault(claimId, List.of());
+    }
+
+    /** At how many places the document has the {@link OwnWords} of each of its claims, by the id of those. */
+    Map<Hash, Integer> placesOfOwnWords() {
+        Map<Hash, Integer> counts = new LinkedHashMap<>();
+        places.values().forEach(all -> all.forEach(one -> counts.merge(OwnWords.id(one), 1, Integer::sum)));
+        return counts;
     }
 
     boolean has(Hash passage) {

@@ -13,6 +13,7 @@ import dev.darm.memory.claim.Embedding;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
 import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.OwnWords;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.Validation;
 import dev.darm.memory.consolidation.Consolidator;
@@ -39,6 +40,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -89,6 +91,9 @@ final class Study extends AbstractBehavior<Study.Step> {
     private final Map<Hash, Verdict> verdicts = new LinkedHashMap<>();
     /** Whether memory may have claims from another version of this document. */
     private boolean edited;
+
+    /** The entries that long-term memory has from this document. */
+    private List<LongTermEntry> known = List.of();
 
     private List<ExtractedClaim> fresh = List.of();
     private final List<ExtractedClaim> suspect = new ArrayList<>();
@@ -172,6 +177,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     }
 
     private Behavior<Step> onKnown(List<LongTermEntry> entries) {
+        known = entries;
         Set<Hash> settled = new HashSet<>();
         for (LongTermEntry entry : entries) {
             Hash id = entry.claim().id();
@@ -231,6 +237,7 @@ final class Study extends AbstractBehavior<Study.Step> {
     private Behavior<Step> onUnforgotten(BodyStore.Forgotten ever) {
         Set<Hash> forgotten = new HashSet<>(ever.times().keySet());
         forgotten.removeAll(saidAnew);
+        forgotten.addAll(onlyRelabelled(ever.ofWords().keySet()));
         forgotten.addAll(ever.since(order.document().time()));
         fresh = fresh.stream()
                 .filter(claim -> !forgotten.contains(claim.claim().id()))
@@ -243,6 +250,27 @@ final class Study extends AbstractBehavior<Study.Step> {
                 .tell(new KnowledgeKeeper.Validate(
                         fresh, 1, getContext().messageAdapter(KnowledgeKeeper.Verdicts.class, Judged::new)));
         return this;
+    }
+
+    /**
+     * Those of {@code ids}, whose own words were forgotten, that are no new statements: a heading was changed, or a box ticked. Where memory holds these
+     * words from this document in another claim, it may be that one which has a new heading.
+     */
+    private List<Hash> onlyRelabelled(Set<Hash> ids) {
+        if (ids.isEmpty()) return List.of();
+        Map<Hash, Integer> now = said.placesOfOwnWords();
+        Map<Hash, Integer> before = order.previous()
+                .map(version -> new Sayings(version).placesOfOwnWords())
+                .orElse(order.document().uri().startsWith(AgentSource.SCHEME) ? Map.of() : now);
+        Set<Hash> held = new HashSet<>();
+        for (LongTermEntry entry : known)
+            entry.mentions().forEach(place -> held.add(OwnWords.id(entry.claim(), place.heading())));
+        return ids.stream()
+                .filter(id -> {
+                    Hash words = OwnWords.id(Objects.requireNonNull(claims.get(id)));
+                    return !held.contains(words) && now.getOrDefault(words, 0) <= before.getOrDefault(words, 0);
+                })
+                .toList();
     }
 
     private Behavior<Step> onJudged(List<Verdict> judged) {

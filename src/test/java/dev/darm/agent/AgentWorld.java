@@ -80,7 +80,7 @@ final class AgentWorld implements AutoCloseable {
             if (message instanceof LongTermMemory.GetFrom get)
                 get.replyTo().tell(new LongTermMemory.Entries(new TreeMap<>(agreed)));
             if (message instanceof LongTermMemory.WereForgotten asked)
-                asked.replyTo().tell(new BodyStore.Forgotten(new TreeMap<>()));
+                asked.replyTo().tell(new BodyStore.Forgotten(new TreeMap<>(), new TreeMap<>()));
             return Behaviors.same();
         }));
         Calibration calibration = new Calibration(WorldExtension.of(kit.system()));

@@ -5,6 +5,7 @@ import dev.darm.codec.ByteWriter;
 import dev.darm.codec.Hash;
 import dev.darm.journal.RecordLog;
 import dev.darm.memory.claim.ExtractedClaim;
+import dev.darm.memory.claim.OwnWords;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.world.World;
 import java.io.IOException;
@@ -126,7 +127,16 @@ public final class Bodies implements AutoCloseable {
 
     /** When {@code claim} was last forgotten from the document that it was read in. */
     Optional<Instant> forgottenAt(ExtractedClaim claim) {
-        return keys.forgottenAt(claim.claim().id(), claim.source()).stream()
+        return forgottenAt(claim.claim().id(), claim.source());
+    }
+
+    /** The same for a claim that had its {@link OwnWords}, whatever stood before them. */
+    Optional<Instant> wordsForgottenAt(ExtractedClaim claim) {
+        return forgottenAt(OwnWords.id(claim), claim.source());
+    }
+
+    private Optional<Instant> forgottenAt(Hash claimId, SourceRef source) {
+        return keys.forgottenAt(claimId, source).stream()
                 .mapToObj(Instant::ofEpochMilli)
                 .findAny();
     }

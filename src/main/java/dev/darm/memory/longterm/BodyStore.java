@@ -61,8 +61,11 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
     /** Which of these claims were forgotten from the documents that they were read in. */
     public record WereForgotten(List<ExtractedClaim> claims, ActorRef<Forgotten> replyTo) implements Command {}
 
-    /** @param times of the latest tombstones, by the ids of the claims that were */
-    public record Forgotten(SortedMap<Hash, Instant> times) {
+    /**
+     * @param times of the latest tombstones, by the ids of the claims that were
+     * @param ofWords the same for the claims whose own words were, perhaps behind another heading
+     */
+    public record Forgotten(SortedMap<Hash, Instant> times, SortedMap<Hash, Instant> ofWords) {
 
         /** The ids of those that were forgotten at {@code time} or later; the chain has its times to the millisecond. */
         public List<Hash> since(Instant time) {
@@ -189,9 +192,15 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
 
     private Forgotten forgotten(List<ExtractedClaim> claims) {
         SortedMap<Hash, Instant> times = new TreeMap<>();
-        for (ExtractedClaim claim : claims)
-            bodies.forgottenAt(claim).ifPresent(at -> times.put(claim.claim().id(), at));
-        return new Forgotten(times);
+        SortedMap<Hash, Instant> ofWords = new TreeMap<>();
+        if (bodies.destroyed() > 0)
+            for (ExtractedClaim claim : claims) {
+                bodies.forgottenAt(claim)
+                        .ifPresent(at -> times.put(claim.claim().id(), at));
+                bodies.wordsForgottenAt(claim)
+                        .ifPresent(at -> ofWords.put(claim.claim().id(), at));
+            }
+        return new Forgotten(times, ofWords);
     }
 
     private Found find(List<Hash> commitments) {

@@ -2,6 +2,8 @@ package dev.darm.memory.longterm;
 
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.Mention;
+import dev.darm.memory.claim.OwnWords;
 import dev.darm.memory.claim.SourceRef;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -15,7 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
  * gets it from one that had.
  *
  * @param secret of the node that made the marks
- * @param marks HMAC of claim and document for each source (of claim and passage, where an earlier build made them), {@link ClaimBody#MAX_SOURCES} at most; none where that node could not open the body
+ * @param marks HMAC of claim and document for each source (of claim and passage, where an earlier build made them) and the same of its {@link OwnWords}, {@link ClaimBody#MAX_SOURCES} at most; none where that node could not open the body
  */
 public record Marks(Hash commitment, Hash secret, List<Hash> marks) {
 
@@ -29,6 +31,9 @@ public record Marks(Hash commitment, Hash secret, List<Hash> marks) {
     static Marks of(Hash commitment, Hash secret, ClaimBody body) {
         TreeSet<Hash> marks = new TreeSet<>();
         body.sources().forEach(source -> marks.add(mark(secret, body.claim().id(), document(source))));
+        for (Mention place : body.mentions())
+            if (marks.size() < ClaimBody.MAX_SOURCES)
+                marks.add(mark(secret, OwnWords.id(body.claim(), place.heading()), document(place.source())));
         return new Marks(commitment, secret, List.copyOf(marks));
     }
 

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +203,43 @@ class ComingBackSimTest {
                     .hasSameSizeAs(NAMES)
                     .allMatch(one -> one.tier() == GatewayPort.Tier.LTM);
         });
+    }
+
+    @Test
+    void whatWasForgottenStaysSoUnderANewTitleAndWithATickInItsBox() {
+        String note =
+                "# %s\n\nLogin: keeperfox\n\n- [%s] Ask the notary about the will\n- [%2$s] Buy twine for the beans\n";
+        FourNodes.run(fleet -> {
+            FourNodes.feed(fleet, "n1", "kettle.md", note.formatted("Kettle server", " "));
+            pass(fleet, 20);
+            for (String word : List.of("keeperfox", "notary"))
+                PortCalls.of(
+                        fleet,
+                        fleet.node("n1"),
+                        forgetting(recall(fleet, "n1", word).getFirst()));
+            pass(fleet, 1);
+
+            for (String title : List.of("Kettle server at home", "Old kettle")) {
+                FourNodes.feed(fleet, "n2", "kettle.md", note.formatted(title, "x"));
+                pass(fleet, 20);
+
+                assertThat(recall(fleet, "n3", "twine"))
+                        .singleElement()
+                        .matches(one -> one.text().contains("Done"));
+                assertThat(recall(fleet, "n3", "keeperfox")).isEmpty();
+                assertThat(recall(fleet, "n3", "notary")).isEmpty();
+            }
+
+            FourNodes.feed(
+                    fleet, "n2", "kettle.md", note.formatted("Old kettle", "x") + "\n## Printer\n\nLogin: keeperfox\n");
+            pass(fleet, 20);
+            assertThat(recall(fleet, "n3", "keeperfox"))
+                    .anyMatch(one -> one.text().contains("Printer"));
+        });
+    }
+
+    private static Function<GatewayPort, CompletionStage<GatewayPort.ForgottenView>> forgetting(FindView one) {
+        return port -> port.forget(one.id(), GatewayPort.Reason.REQUESTED);
     }
 
     @Test
