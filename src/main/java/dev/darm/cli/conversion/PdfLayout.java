@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,12 +41,15 @@ final class PdfLayout {
     private static final Pattern DIVISION =
             Pattern.compile("(?:ARTICLE|CHAPTER|PART|TITLE) [IVXL\\d]{1,7}\\b[^\\p{Ll}]{0,60}");
 
+    private static final Pattern LABEL = Pattern.compile("\\p{L}{2,20}: (?=\\S)");
+
     private static final Pattern CAPITALS = Pattern.compile("\\p{Lu}[\\p{Lu} ,&'-]{2,60}");
 
     /** Letters that are more than so many times as large as those of the text are a heading's. */
     static final double LARGER = 1.12;
 
     private static final int LONGEST_HEADING = 160;
+    private static final int USUAL_LABEL = 5;
     private static final int PROSE = 12;
     private static final int SYLLABLE = 3;
     private static final int DEEPEST_HEADING = 4;
@@ -59,6 +63,10 @@ final class PdfLayout {
     private final double usualGap;
     private final double rightEdge;
     private final List<Double> headingSizes;
+
+    /** Those that begin many lines of plain text: one more such line is no heading, though its letters differ. */
+    private final Set<String> usualLabels;
+
     private final Map<Integer, PdfTable> tables;
     private final List<String> blocks = new ArrayList<>();
     /** Footnotes wait for the end of their section, for the text above them goes on over the page. */
@@ -92,6 +100,7 @@ final class PdfLayout {
         this.usualGap = usualGap();
         this.rightEdge = rightEdge();
         this.headingSizes = headingSizes();
+        this.usualLabels = usualLabels();
         this.tables = PdfTable.in(lines);
         boolean parted = false;
         for (PdfLine line : lines) {
@@ -200,6 +209,20 @@ final class PdfLayout {
         return BULLET.matcher(line.text()).find();
     }
 
+    private static Optional<String> label(PdfLine line) {
+        Matcher label = LABEL.matcher(line.text());
+        return label.lookingAt() ? Optional.of(label.group()) : Optional.empty();
+    }
+
+    private Set<String> usualLabels() {
+        Map<String, Long> counts = lines.stream()
+                .filter(line -> line.size() == bodySize && !line.bold())
+                .flatMap(line -> label(line).stream())
+                .collect(Collectors.groupingBy(label -> label, Collectors.counting()));
+        counts.values().removeIf(count -> count < USUAL_LABEL);
+        return counts.keySet();
+    }
+
     private static boolean speaks(String text) {
         return text.chars().filter(Character::isLetter).count() >= 2;
     }
@@ -298,7 +321,7 @@ final class PdfLayout {
         PdfLine line = lines.get(i);
         String text = line.text();
         if (text.length() > LONGEST_HEADING || !speaks(text) || PdfEntries.hasValue(line)) return 0;
-        if (isAnItem(line)) return 0;
+        if (isAnItem(line) || label(line).filter(usualLabels::contains).isPresent()) return 0;
         if (line.cells().size() > 2 || i > 0 && PdfRows.goesOn(text) && PdfEntries.hasValue(lines.get(i - 1))) return 0;
         int rank = headingSizes.indexOf(line.size());
         if (rank >= 0) return isLargePrint(i) ? 0 : Math.min(DEEPEST_HEADING, rank + 1);

@@ -30,10 +30,14 @@ final class PdfRows {
     /** A sum with its name in the column of the amounts. */
     private static final Pattern SUM = Pattern.compile("(?i)(\\p{L}*(?:total|summe)\\p{L}*):? (\\p{Sc}? ?\\d.*)");
 
+    /** Of money, with two decimals. */
+    static final Pattern AMOUNT = Pattern.compile("\\p{Sc}?\\d[\\d.,]{0,12}[.,]\\d\\d");
+
     private static final Pattern NAME_OF_AN_AMOUNT = Pattern.compile("\\p{Lu}\\p{L}{2}.*");
 
     private static final Pattern RULE = Pattern.compile("[-=_–—\\s]{5,}");
     private static final double NEARER = 0.85;
+    private static final int MOST_SUMMED = 50;
     private static final int LONGEST_NAME = 6;
     private static final int LONGEST_HEAD = 8;
 
@@ -192,6 +196,10 @@ final class PdfRows {
         boolean begun = false;
         for (int at = from; at < lines.size(); at++) {
             List<String> line = withSumNamed(lines.get(at));
+            if (!rows.isEmpty() && (isSubtotal(line, rows.getLast()) || isSumOf(line, rows))) {
+                line = new ArrayList<>(line);
+                line.set(0, "Subtotal");
+            }
             // a cell in the middle of its row begins above the others
             boolean begins = line.getFirst().isEmpty()
                     && !isData(line)
@@ -216,6 +224,35 @@ final class PdfRows {
             }
         }
         return rows;
+    }
+
+    /** Accounts put a sum without a name below its last item, one column further to the right for each year. */
+    private boolean isSubtotal(List<String> line, List<String> above) {
+        return width > 3
+                && width % 2 == 1
+                && line.getFirst().isEmpty()
+                && IntStream.range(1, width)
+                        .allMatch(at -> at % 2 == 1
+                                ? line.get(at).isEmpty() && isFigure(above.get(at))
+                                : isFigure(line.get(at)) && above.get(at).isEmpty());
+    }
+
+    /** Whether a line without a name has in each column the sum of the last two rows or more: it is no further line of the last. */
+    private boolean isSumOf(List<String> line, List<List<String>> rows) {
+        if (!line.getFirst().isEmpty()) return false;
+        long[] left = line.stream().skip(1).mapToLong(PdfRows::cents).toArray();
+        if (Arrays.stream(left).allMatch(amount -> amount == 0)) return false;
+        for (int count = 1; count <= Math.min(rows.size(), MOST_SUMMED); count++) {
+            for (int at = 0; at < left.length; at++)
+                left[at] -= cents(rows.get(rows.size() - count).get(at + 1));
+            if (count > 1 && Arrays.stream(left).allMatch(amount -> amount == 0)) return true;
+        }
+        return false;
+    }
+
+    /** 0 for what is no amount with two decimals. */
+    private static long cents(String cell) {
+        return AMOUNT.matcher(cell).matches() ? Long.parseLong(cell.replaceAll("\\D", "")) : 0;
     }
 
     private List<String> withSumNamed(List<String> line) {

@@ -3,6 +3,7 @@ package dev.darm.cli.conversion;
 import dev.darm.cli.conversion.PdfColumns.Piece;
 import dev.darm.cli.conversion.PdfLine.Cell;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
     private static final int BETWEEN_PAGES = 3;
 
     private static final Pattern MARK = Pattern.compile("\\W|\\(?\\w{1,3}[.)]|[\\d.]+");
+    private static final Pattern YEAR = Pattern.compile("\\b(?:19|20)\\d\\d\\b");
     private static final Pattern CAPTION =
             Pattern.compile("(?i)(?:table|tabelle|tableau|tabla|figure|exhibit)\\s+\\S*\\d.*");
 
@@ -84,6 +86,11 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
             head = before.get().head;
             if (!rows.isEmpty() && rows.getFirst().equals(head)) rows.removeFirst();
         }
+        if (head.isEmpty())
+            head = last.filter(other ->
+                            start - other.end <= 1 && lines.get(other.end - 1).page() == first.page())
+                    .map(other -> other.yearsFor(columns))
+                    .orElse(head);
         long full = rows.stream()
                 .filter(row -> row.stream().filter(cell -> !cell.isEmpty()).count() > 1)
                 .count();
@@ -99,10 +106,22 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                 : Optional.empty();
     }
 
-    /** A text behind a bullet or a number. */
+    /** Accounts leave room between their parts. The head for a part right below this one, with one column or two for each of its years; empty where it has other columns. */
+    private List<String> yearsFor(PdfColumns next) {
+        List<String> names = headOfAll();
+        if (names.size() < 3 || !names.stream().skip(1).allMatch(YEAR.asPredicate())) return List.of();
+        List<String> once = names.stream().distinct().toList();
+        return columns.resemble(next)
+                ? head
+                : once.size() < names.size() && once.size() == next.size() ? once : List.of();
+    }
+
+    /** A text behind a bullet or a number; two figures are a subtotal. */
     private static boolean isItem(PdfLine line) {
         return line.cells().size() == 2
-                && MARK.matcher(line.cells().getFirst().text()).matches();
+                && MARK.matcher(line.cells().getFirst().text()).matches()
+                && !(PdfRows.AMOUNT.matcher(line.cells().getFirst().text()).matches()
+                        && PdfRows.AMOUNT.matcher(line.cells().getLast().text()).matches());
     }
 
     /** The index behind the lines that may be rows: they end before a text that runs through a gap of the row above. */
@@ -226,7 +245,25 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
                     .map(row -> "- " + escaped(row.get(0)) + (row.get(1).isEmpty() ? "" : ": " + escaped(row.get(1))))
                     .collect(Collectors.joining("\n"));
         return MarkdownText.table(
-                cells(head), rows.stream().map(PdfTable::cells).toList(), columns.size());
+                cells(headOfAll()), rows.stream().map(PdfTable::cells).toList(), columns.size());
+    }
+
+    /** Accounts have items and their sums in two columns below each year: the one without a name gets that of its neighbour, where no row has figures in both. */
+    private List<String> headOfAll() {
+        List<String> names = new ArrayList<>(head);
+        for (int left = 1; left + 1 < head.size(); left += 2) {
+            List<String> both = head.subList(left, left + 2);
+            String year = String.join("", both);
+            if (!both.contains("") || !YEAR.matcher(year).find() || hasFiguresInBoth(left)) return head;
+            Collections.fill(names.subList(left, left + 2), year);
+        }
+        return names;
+    }
+
+    private boolean hasFiguresInBoth(int left) {
+        return rows.stream()
+                .anyMatch(row -> row.subList(left, left + 2).stream()
+                        .allMatch(cell -> cell.chars().anyMatch(Character::isDigit)));
     }
 
     private static List<String> cells(List<String> row) {

@@ -51,6 +51,49 @@ class PdfTableTest {
     }
 
     @Test
+    void accountsKeepTheirYearsOverBothColumnsOfEachAndBehindASubtotal() {
+        List<PdfLine> lines = new ArrayList<>(page(1, 0, """
+                                 Year 2026              Year 2025
+                                      £          £           £          £
+                Sales                         410.38                 414.74
+                Seeds            180.40                 166.00
+                Twine            132.37                 156.89
+                                              312.77                 322.89
+                """));
+        lines.addAll(page(1, 12, """
+                Rents            522.00                 519.00
+                Water            731.08                 933.76
+                Profit                        105.61                 397.25
+                """));
+
+        assertThat(SampleFiles.printed(lines).lines())
+                .contains("| Twine | 132.37 |  | 156.89 |  |", "| Subtotal |  | 312.77 |  | 322.89 |")
+                .containsSubsequence(
+                        "|  | Year 2026 | Year 2026 | Year 2025 | Year 2025 |",
+                        "|  | Year 2026 | Year 2025 |",
+                        "| Water | 731.08 | 933.76 |");
+    }
+
+    @Test
+    void aSumWithoutANameIsNotOneMoreAmountOfTheLastItem() {
+        assertThat(markdown("""
+                          Spring    Autumn
+                Seeds     180.40    166.00
+                Twine     132.37    156.89
+                          312.77    322.89
+                """)).endsWith("| Subtotal | 312.77 | 322.89 |");
+    }
+
+    @Test
+    void aLineWithALabelThatManyOthersHaveIsNoHeadingThoughItIsLarger() {
+        List<PdfLine> lines = new ArrayList<>(page(1, 0, "Pick: Late September\n".repeat(6)));
+        PdfLine one = line(1, 8, "Pick: Early October");
+        lines.add(new PdfLine(1, one.depth(), one.y(), one.left(), one.right(), 12, false, false, one.cells()));
+
+        assertThat(SampleFiles.printed(lines)).doesNotContain("#");
+    }
+
+    @Test
     void aTableKeepsItsHeadOnTheNextPage() {
         List<PdfLine> lines = new ArrayList<>(page(1, 0, """
                 Pump      Colour   Wood
