@@ -22,6 +22,7 @@ final class DidYouMean {
             Map.entry("import", "ingest"),
             Map.entry("feed", "ingest"),
             Map.entry("remember", "ingest -"),
+            Map.entry("tell", "ingest -"),
             Map.entry("watch", "ingest --watch"),
             Map.entry("delete", "forget"),
             Map.entry("remove", "withdraw"),

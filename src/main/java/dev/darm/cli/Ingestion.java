@@ -172,6 +172,7 @@ final class Ingestion {
                 fed.unchanged(),
                 fed.skipped().size(),
                 fed.withdrawn().isEmpty() ? "" : ", and " + fed.withdrawn().size() + " withdrawn");
+        fed.withdrawn().stream().limit(MOST_LISTED).forEach(uri -> out.println("  withdrawn " + uri));
         list(out, "skipped", fed.skipped());
         list(out, "read in part", fed.readInPart());
         list(out, "not read in", fed.leftOut());

@@ -3,6 +3,7 @@ package dev.darm.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.darm.cli.deployment.CommandSilence;
 import dev.darm.cli.deployment.NodeApi;
+import dev.darm.cli.deployment.NodeProcess;
 import dev.darm.cli.deployment.Supervision;
 import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.port.Learning;
@@ -144,7 +145,9 @@ final class StatusCommand implements Callable<Integer> {
                                                         .orElse("")))
                         : process.supervision()
                                 .map(said -> "%-10s %s".formatted(process.name(), said.words(Instant.now()))))
-                .orElseGet(() -> "%-10s does not answer (%s)".formatted("", address));
+                .orElseGet(() -> "%-10s does not answer (%s)"
+                        .formatted(
+                                target.process(address).map(NodeProcess::name).orElse(""), address));
     }
 
     private static void line(JsonNode status, PrintWriter out) {
@@ -187,11 +190,15 @@ final class StatusCommand implements Callable<Integer> {
             out.printf(
                     "seats      none for %s, so the chain bears fewer failures. The log of each node tells when a seat went, and why; ./darm validators join gives one%n",
                     join(seatless));
+        for (String name : vacant(status))
+            out.printf(
+                    "seats      %s has one, and is neither in the cluster nor among the nodes of the deployment: it counts as a failure. If it is gone for good, or was renamed, see ./darm validators leave --help%n",
+                    name);
         long withdrawn = counts.path("ltm withdrawn").asLong();
         out.printf(
                 "memory     %s agreed on%s, from %s; %s in short-term memory%n",
-                Plural.of(counts.path("ltm claims").asLong(), "claim"),
-                withdrawn == 0 ? "" : " (" + withdrawn + " withdrawn since)",
+                Plural.of(counts.path("ltm claims").asLong() - withdrawn, "claim"),
+                withdrawn == 0 ? "" : " (and " + withdrawn + " that were withdrawn)",
                 Plural.of(counts.path("documents").asLong(), "document"),
                 Plural.of(counts.path("stm claims").asLong(), "claim"));
         JsonNode learning = status.path("learning");
@@ -282,6 +289,17 @@ final class StatusCommand implements Callable<Integer> {
                 .map(member -> member.path("name").asText())
                 .filter(name -> !seated.isEmpty() && !seated.contains(name))
                 .toList();
+    }
+
+    /** The validators of which the node knows nothing but their seat. */
+    private static List<String> vacant(JsonNode status) {
+        List<String> names = new ArrayList<>(stream(status.path("validators"))
+                .map(one -> one.path("name").asText())
+                .toList());
+        status.path("members")
+                .forEach(member -> names.remove(member.path("name").asText()));
+        status.path("absent").forEach(absent -> names.remove(absent.asText()));
+        return status.path("ready").asBoolean() ? names : List.of();
     }
 
     private static String standing(JsonNode member) {

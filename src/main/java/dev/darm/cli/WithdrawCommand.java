@@ -152,10 +152,27 @@ final class WithdrawCommand implements Callable<Integer> {
         out.flush();
     }
 
+    /** Fails where only the end of a document's name was given; nothing is withdrawn by a guess. */
+    private void refuseWithWholeNames(NodeApi api) {
+        List<String> meant = api.call("GET", "/darm/documents", "", "application/json", PATIENCE)
+                .body()
+                .path("documents")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(uri -> uri.endsWith("/" + source))
+                .limit(MOST_BLOCKS)
+                .toList();
+        if (!meant.isEmpty())
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "no source is named just '%s'; did you mean %s?".formatted(source, String.join(" or ", meant)));
+    }
+
     /** A path is taken by its whole name only where nothing was ever read under the one given: so asking again withdraws the same. */
     private JsonNode begin(NodeApi api, ObjectNode body, PrintWriter out) {
         NodeApi.Reply reply = api.call("POST", "/darm/withdraw", body.toString(), "application/json", PATIENCE);
         Optional<String> fed = FedInput.fedAs(source).filter(any -> reply.status() == 404);
+        if (fed.isEmpty() && reply.status() == 404) refuseWithWholeNames(api);
         if (fed.isEmpty() && reply.status() >= 300) throw NodeApi.refusal(reply);
         if (fed.isEmpty()) return reply.body();
         out.println("Withdrawing " + fed.get() + ".");

@@ -57,6 +57,19 @@ class StatusCommandTest {
     }
 
     @Test
+    void aSeatWithoutANodeIsNamedAndWhatWasWithdrawnIsNotCountedAsAgreedOn() throws IOException {
+        try (CannedNode node = new CannedNode().says("/darm/status", 200, """
+                {"node": "node-1", "ready": true, "absent": ["node-2"], "counts": {"ltm claims": 10, "ltm withdrawn": 3},
+                 "members": [{"name": "node-1", "status": "Up", "reachable": true}],
+                 "validators": [{"name": "node-1"}, {"name": "node-2"}, {"name": "node-3"}]}""")) {
+
+            assertThat(node.darm("status").out())
+                    .contains("seats      node-3 has one", "7 claims agreed on (and 3 that were withdrawn)")
+                    .containsOnlyOnce("has one");
+        }
+    }
+
+    @Test
     void documentsWithOneCopyOrNoneAreToldOfByWhicheverNodeKnows() throws IOException {
         String status = """
                 {"node": "%s", "ready": true, "members": [], "counts": {"documents here only": %d, "documents lost": %d}}""";

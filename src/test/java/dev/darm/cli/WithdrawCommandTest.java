@@ -13,6 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WithdrawCommandTest {
+
+    @Test
+    void theNameOfAFileAloneIsRefusedWithItsWholeName() throws IOException {
+        try (CannedNode node = new CannedNode()
+                .says("/darm/withdraw", 404, "{}")
+                .says("/darm/documents", 200, "{\"documents\": [\"/club/old-poles.pdf\", \"/club/poles.pdf\"]}")) {
+
+            CannedNode.Ran ran = node.darm("withdraw", "--source", "poles.pdf");
+
+            assertThat(ran.exit()).isEqualTo(64);
+            assertThat(ran.err()).contains("did you mean /club/poles.pdf?");
+        }
+    }
+
     private static final String REPLY = "{\"documents\": 2, \"left\": %d, \"blocks\": [1, 2, 3, 4, 5, 6, 7, 8, 9]}";
 
     @Test
