@@ -23,9 +23,21 @@ final class Denials {
 
     private static final Pattern HEADING = Pattern.compile(
             "(?iU)(?:(?:what|things|was) (?:is |ist )?)?(?:strictly |streng )?(?:don['\u2019]?ts?|do not|never|prohibited|forbidden|banned|unacceptable"
-                    + "|not (?:allowed|permitted|supported|covered|included|to do)|(?:(?:\\w+ ){0,2}to )?avoid|non-?goals|out of scope|myths"
+                    + "|not (?:allowed|permitted|supported|covered|included|to do)|(?:(?:\\w+ ){0,2}to )?avoid|non-?goals|out of scope|(?:common |popular )?(?:myths|misconceptions)"
+                    + "|(?:rejected|discarded|abandoned|dropped) (?:ideas|proposals|options|alternatives|suggestions)|false (?:claims|statements)"
                     + "|verboten|nicht (?:erlaubt|gestattet)|interdit|interdictions|prohibido|prohibiciones)"
                     + "(?: (?:activities|actions|items|uses?|conduct|behaviou?r|materials))?");
+
+    /** A sentence that is not over, and so leads in without a colon: "The tenant will not", "It is forbidden to". */
+    private static final Pattern BREAKS_OFF = Pattern.compile(
+            "(?iU)(?:[\\w'\u2019(),-]++ ){0,12}(?:(?:will|shall|must|may|should|can|do|agrees?|undertakes?) (?:not|never)|cannot|(?:won|mustn|shouldn|don|can)['\u2019]t"
+                    + "|(?:not|never|(?:not|no longer) (?:allowed|permitted|entitled)|forbidden|prohibited) to|(?:refrain|prohibited|forbidden) from"
+                    + "|(?:darf|d\u00FCrfen) nicht|ist (?:es )?(?:verboten|untersagt)|est interdit de|ne (?:doit|doivent|pas)(?: pas)?|(?:est\u00E1|queda) prohibido|no (?:debe|puede|podr\u00E1)n?)");
+
+    /** A lead-in that calls the statements below it false. */
+    private static final Pattern UNTRUE = Pattern.compile(
+            "(?iU)(?:(?:all (?:of )?)?(?:the following|these|those|this)(?: (?:\\w+ )?(?:statements?|claims?|assertions?|beliefs?|rumou?rs?|facts?))? (?:is|are|was|were|turned out(?: to be)?|proved(?: to be)?)"
+                    + "|(?:(?:die )?folgende[ns]?|diese)(?: (?:aussagen|behauptungen))? (?:ist|sind)) (?:all |both |simply |alle )?(?:false|wrong|untrue|incorrect|myths|lies|falsch|unwahr)");
 
     /** An item that says by itself on which side it stands. */
     private static final Pattern OF_ITS_OWN = Pattern.compile(
@@ -48,6 +60,8 @@ final class Denials {
      * @param items the indexes of their first lines
      */
     static void mark(List<String> lines, int above, List<Integer> items) {
+        if (!isAHeading(lines, above) && breaksOff(lead(lines, above)))
+            lines.set(above, Texts.withoutClosing(lines.get(above), ".\u2026 \u00A0") + ":");
         String lead = lead(lines, above);
         boolean leadsIn = lead.endsWith(":") || LeadIns.announces(lead);
         denial(lead, leadsIn)
@@ -80,14 +94,28 @@ final class Denials {
 
     /** The last sentence of {@code lead}, or the end of a long one, where that denies. */
     private static Optional<String> denial(String lead, boolean leadsIn) {
-        String whole = Texts.withoutClosing(lead, ":.!=# \u00A0");
+        String whole = Texts.withoutClosing(lead, ":.\u2026!=# \u00A0");
         String last = BEFORE_WORDS
                 .matcher(whole.substring(whole.lastIndexOf(". ") + 1))
                 .replaceFirst("");
         if (last.length() > LONGEST)
             last = "\u2026"
                     + last.substring(Math.max(last.length() - LONGEST, last.indexOf(' ', last.length() - LONGEST)));
-        return HEADING.matcher(last).matches() || leadsIn && denies(last) ? Optional.of(last) : Optional.empty();
+        boolean turns = HEADING.matcher(last).matches()
+                || leadsIn && (denies(last) || UNTRUE.matcher(last).matches())
+                || breaksOff(lead);
+        return turns ? Optional.of(last) : Optional.empty();
+    }
+
+    private static boolean isAHeading(List<String> lines, int at) {
+        return BlockMarks.heading(lines.get(at)).isPresent() || BlockMarks.underline(lines.get(at)) > 0;
+    }
+
+    private static boolean breaksOff(String lead) {
+        String open = Texts.withoutClosing(lead.replace("...", ""), "\u2026=# \u00A0");
+        String last =
+                BEFORE_WORDS.matcher(open.substring(open.lastIndexOf(". ") + 1)).replaceFirst("");
+        return BREAKS_OFF.matcher(last).matches() && !CONDITION.matcher(last).find() && denies(last);
     }
 
     private static boolean denies(String sentence) {

@@ -71,10 +71,13 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
 
     /** Below such a title "**Date:** 2 October 2026" is the day of the note; below another it may be that of a party or a flight. */
     private static final Pattern MEETING =
-            Pattern.compile("(?i)\\b(?:(?<!\\d )minutes|meeting notes|protokoll|compte[- ]rendu|acta)\\b");
+            Pattern.compile("(?i)\\b(?:(?<!(?<!\\d{3})\\d )minutes|meeting notes|protokoll|compte[- ]rendu|acta)\\b");
 
     private static final Pattern DATE_FIELD = Pattern.compile(
             "(?i)(?:[-*] )?[*_]{0,2}(?:(?:meeting )?date(?: of (?:the )?meeting| (?:and|&) time|/time)?|datum|fecha)[*_]{0,2} ?:[*_]{0,2}");
+
+    private static final Pattern OPENING_DAY = Pattern.compile(
+            "(?:\\p{L}{3,9}day,? )?(?:\\d\\d?(?:st|nd|rd|th|\\.)? \\p{L}{3,10},?|\\p{L}{3,10} \\d\\d?(?:st|nd|rd|th)?,) \\d{4},? (?:[-\u2013|] |at |in )?(?:the )?[\\p{Lu}\\d](?!.*: )");
 
     private static final Pattern UNRELEASED =
             Pattern.compile("(?i)\\[?(?:unreleased|not yet released|(?:upcoming|next) (?:release|version))\\b");
@@ -135,7 +138,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             if (beginsReleases(lines, i)) break;
             Optional<String> title = BlockMarks.heading(line).map(heading -> heading.text());
             named = title.flatMap(NoteDate::said).or(() -> dateline(line));
-            if (named.isEmpty() && ofAMeeting) named = dateField(line);
+            if (named.isEmpty() && ofAMeeting) named = dateField(line).or(() -> dayAndPlace(line));
             ofAMeeting |= title.filter(MEETING.asPredicate()).isPresent();
         }
         return named.isPresent() ? new NoteDate(named, true) : new NoteDate(front.date(), false);
@@ -209,6 +212,12 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     private static Optional<LocalDate> dateField(String line) {
         Matcher field = DATE_FIELD.matcher(line);
         return field.lookingAt() ? ofField(line.substring(field.end()).strip()) : Optional.empty();
+    }
+
+    /** The line below the title of minutes: "Tuesday 26 April 2022, Church Hall". */
+    private static Optional<LocalDate> dayAndPlace(String line) {
+        String words = MarkdownInline.plain(line).strip();
+        return OPENING_DAY.matcher(words).lookingAt() && !Assertion.closed(words) ? inWords(words) : Optional.empty();
     }
 
     private static Optional<LocalDate> dateline(String line) {

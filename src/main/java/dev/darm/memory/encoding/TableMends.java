@@ -20,6 +20,8 @@ final class TableMends {
     /** The rules that the shells of MySQL and PostgreSQL draw. */
     private static final Pattern DRAWN_RULE = Pattern.compile(" *+\\+?-++(?:\\+-++)++\\+? *+");
 
+    private static final Pattern COLUMN_GROUP = Pattern.compile("<colgroup>(?:<col\\b[^<>]*+>)++</colgroup>");
+
     /** PostgreSQL's last line. */
     private static final Pattern COUNT = Pattern.compile("\\(\\d{1,9} rows?\\) *+");
 
@@ -62,6 +64,7 @@ final class TableMends {
                 at++;
                 continue;
             }
+            if (at + 2 < lines.size()) dropColumnGroup(lines.subList(at, at + 3));
             if (at == from || lines.get(at - 1).isBlank()) unrule(lines, at);
             int end = at + 1;
             if (isHead(lines, at)) {
@@ -81,6 +84,22 @@ final class TableMends {
 
     private static boolean isHead(List<String> lines, int at) {
         return at + 2 < lines.size() && lines.get(at).indexOf('|') >= 0 && BlockMarks.tableRule(lines.get(at + 1));
+    }
+
+    /** Converters of Confluence's pages leave its widths of columns before the rule, and its head, which has no marks, in the first row. */
+    private static void dropColumnGroup(List<String> top) {
+        Matcher group = COLUMN_GROUP.matcher(top.get(1));
+        if (!group.lookingAt() || !BlockMarks.tableRule(top.get(1).substring(group.end()))) return;
+        top.set(1, top.get(1).substring(group.end()));
+        List<String> names = plainCells(top.get(2));
+        if (names.size() > 2
+                && plainCells(top.getFirst()).stream().allMatch(String::isEmpty)
+                && names.stream()
+                        .noneMatch(name ->
+                                name.isEmpty() || Character.isDigit(name.charAt(0)) || Assertion.closed(name))) {
+            top.set(0, top.get(2));
+            top.set(2, TableLines.blank(names.size()));
+        }
     }
 
     private static void unrule(List<String> lines, int at) {

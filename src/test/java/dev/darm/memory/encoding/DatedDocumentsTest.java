@@ -65,7 +65,13 @@ class DatedDocumentsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"**Date:** May 14, 2019  \n**Time:** 11:00", "- **Date**: 2019-05-14", "Datum: 14. Mai 2019"})
+            strings = {
+                "**Date:** May 14, 2019  \n**Time:** 11:00",
+                "- **Date**: 2019-05-14",
+                "Datum: 14. Mai 2019",
+                "14 May 2019 Harbour Hall, Husum",
+                "Tuesday, May 14, 2019 at 7 pm"
+            })
     void aFieldBelowTheTitleOfMinutesDatesThem(String field) {
         assertThat(placed("a.md", "# Minutes\n## Pier board\n" + field + "\n\nThe fee is low.\n"))
                 .anyMatch(claim -> claim.endsWith("2019-05-14] The fee is low."));

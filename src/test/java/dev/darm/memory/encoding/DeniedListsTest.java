@@ -42,6 +42,31 @@ class DeniedListsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "THE TENANT WILL NOT",
+                "**Members must not**",
+                "## The tenant will not",
+                "Guests are not allowed to ...",
+                "Es ist verboten",
+                "The following statements are false:",
+                "These claims turned out to be wrong:",
+                "## Rejected ideas"
+            })
+    void soItDoesWithoutAColonAndWhereItIsCalledFalse(String lead) {
+        String words = lead.replaceAll("[#*:.]", "").strip();
+
+        assertThat(read("a.md", lead)).hasSize(2).allMatch(claim -> claim.contains(words + ": "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Some do, and we do not.", "## Why you should not", "The flag is false:", "## Ready or not"})
+    void otherWordsThatEndLikeThatTurnNothing(String lead) {
+        assertThat(read("a.md", lead)).contains(ITEM);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "## Don'ts",
                 "## Prohibited activities",
                 "**Not allowed**",

@@ -579,6 +579,27 @@ class NotesTest {
     }
 
     @Test
+    void aCommentOfObsidianMayBeginBehindASentence() {
+        assertThat(claims(
+                        "a.md",
+                        "The tank holds 200 litres. %% private\n\nThe tank leaks.\n\nso far %%\n\nThe tap is new.\n"))
+                .containsExactly("The tank holds 200 litres.", "The tap is new.");
+        assertThat(claims("a.md", "The sign %% is printed once.\n\nThe tank leaks.\n\nIt is full at 90 %%.\n"))
+                .contains("The tank leaks.");
+    }
+
+    @Test
+    void aTableOfConfluenceHasItsHeadThoughWidthsStandBeforeItsRule() {
+        assertThat(claims("a.md", """
+                ||||
+                <colgroup><col /><col /><col /></colgroup>|---|---|---|
+                |Part|Importance|Notes|
+                |Float switch|High|<ul><li>Must be small</li><li>Use brass</li></ul>|
+                """))
+                .containsExactly("Part: Float switch; Importance: High; Notes: Must be small, Use brass");
+    }
+
+    @Test
     void frontMatterTellsTheWeightOfAThingAndNotThatOfAPage() {
         assertThat(claims("a.md", "---\ntitle: Anvil\nweight: 12 kg\ncolor: red\nlanguage: en\n---\n"))
                 .containsExactly("Anvil: weight: 12 kg", "Anvil: color: red");
