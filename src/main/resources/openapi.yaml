@@ -2580,7 +2580,7 @@ components:
       type: object
       required: [found, node]
       properties:
-        note: {type: string, description: "why a later search may find more: the sentence encoder is gone, or no find has a score of 0.5 and memory is still learning"}
+        note: {type: string, description: "why a later search may find more: the sentence encoder is gone, the node reaches no quorum, or no find has a score of 0.5 and memory is still learning"}
         found:
           type: array
           items:
