@@ -165,6 +165,7 @@ public final class DocumentReader {
                         ChatPassages.is(lines)
                                 ? ChatPassages.of(uri, lines)
                                 : CopiedChat.read(uri, lines)
+                                        .or(() -> NickLines.read(lines).map(chat -> ChatPassages.of(uri, chat)))
                                         .orElseGet(() -> Transcript.read(
                                                 Signatures.stated(lines), all -> PlainPassages.of(uri, all))),
                         lines,

@@ -90,11 +90,10 @@ final class MarkdownLines {
         for (String written : Fences.plain(source)) {
             boolean turns = fence.isEmpty()
                     && hasOneMark(written)
-                    && (hidden || lines.size() < lastEnd && opensAComment(written));
+                    && (hidden
+                            || lines.size() < lastEnd && written.stripLeading().startsWith(HIDING));
             hidden ^= turns;
-            if (turns && hidden)
-                written = written.substring(0, written.indexOf(HIDING)).stripTrailing();
-            if (turns != hidden || turns && written.isEmpty()) {
+            if (hidden || turns) {
                 lines.add("");
                 continue;
             }
@@ -158,13 +157,6 @@ final class MarkdownLines {
                                 .skip(1)
                                 .anyMatch(word -> Assertion.verb(word) && !word.endsWith("ing"));
         return fact ? title + "." : "";
-    }
-
-    /** Whether the one mark of {@code line} begins it, or stands behind the end of a sentence: elsewhere it may be a sign for "per cent". */
-    private static boolean opensAComment(String line) {
-        String before = line.substring(0, line.indexOf(HIDING));
-        return before.isBlank()
-                || before.endsWith(" ") && Assertion.closed(before.strip()) && !isInCode(line, before.length());
     }
 
     private static boolean hasOneMark(String line) {

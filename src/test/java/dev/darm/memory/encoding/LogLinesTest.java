@@ -193,4 +193,27 @@ class LogLinesTest {
                         "piet: Scribe: piet",
                         "olaf: ines: your bricks are good");
     }
+
+    @Test
+    void aNickAloneInItsLineSaysTheLinesBelowIt() {
+        String round = """
+                wiebke_
+                hello
+                I have ordered %1$d banners for the main stage
+                tjark[m]
+                okay
+                do we have a hall for them?
+                okke77
+                we have the hall until %1$d in the evening
+                """;
+        String chat = round.formatted(4) + round.formatted(5) + round.formatted(6) + round.formatted(7);
+
+        assertThat(ReadClaims.texts("meeting.log", chat))
+                .contains(
+                        "wiebke_: I have ordered 4 banners for the main stage",
+                        "okke77: we have the hall until 7 in the evening");
+        assertThat(ReadClaims.texts(
+                        "help.txt", "usage\nrun it with a file\nexample\nthe file is read once\n".repeat(8)))
+                .noneMatch(claim -> claim.startsWith("usage: "));
+    }
 }
