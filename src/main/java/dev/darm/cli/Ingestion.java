@@ -86,7 +86,8 @@ final class Ingestion {
             record.ifPresent(fed -> moved.find(gone, stamps, fed, now()));
             gone.forEach(feeding::withdraw);
             List<FedInput> later = new ArrayList<>();
-            try (var _ = CommandSilence.waitingFor("the documents to be read and stored")) {
+            try (var _ = CommandSilence.waitingFor(
+                    () -> "the documents to be read and stored (%d of %d done)".formatted(done.get(), files))) {
                 for (FedInput input : inputs) {
                     if (moved.waits(input.path(), now())) later.add(input);
                     else feeding.add(input);

@@ -70,7 +70,7 @@ final class LearningWait {
 
         /** The rest in words, and what it waits for where a node says so. */
         String left() {
-            return Learning.what(documents, claims) + " left" + (waiting.isEmpty() ? "" : " (" + waiting + ")");
+            return Learning.what(documents, claims) + (waiting.isEmpty() ? "" : " (" + waiting + ")");
         }
 
         boolean waits() {

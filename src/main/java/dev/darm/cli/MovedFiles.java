@@ -37,14 +37,17 @@ final class MovedFiles {
     /**
      * Takes note of the files that are {@code gone} and may stand elsewhere now: a move keeps length and time.
      *
-     * @param there files that are new or changed
+     * @param there files that may be new or changed
      */
     void find(List<Path> gone, Map<Path, Stamp> there, FedFiles record, long nowMillis) {
         Map<Stamp, Fed> before = new HashMap<>();
         for (Path path : gone) record.get(path).ifPresent(fed -> before.put(fed.stamp(), fed));
         there.forEach((path, stamp) -> {
             Fed old = before.get(stamp);
-            if (old != null && !old.documents().isEmpty())
+            // the files of an archive all have one time, and some of them one length
+            boolean stays =
+                    record.get(path).filter(fed -> fed.stamp().equals(stamp)).isPresent();
+            if (old != null && !stays && !old.documents().isEmpty())
                 waiting.put(path, new Old(old.documents(), nowMillis, nowMillis));
         });
     }

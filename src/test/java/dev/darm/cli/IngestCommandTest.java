@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -130,15 +131,21 @@ class IngestCommandTest {
                 .takesDocuments();
         Path notes = Files.createDirectory(folder.resolve("notes"));
         for (String name : List.of("a.md", "b.md", ".hidden.md", "a.md~", "b.md.bak"))
-            Files.writeString(notes.resolve(name), name);
+            Files.setLastModifiedTime(
+                    Files.writeString(notes.resolve(name), name), FileTime.fromMillis(1_000_000_000_000L));
         Files.writeString(Files.createDirectory(notes.resolve("node_modules")).resolve("c.md"), "c");
         System.setProperty("darm.state", folder.resolve("state").toString());
         try {
             assertThat(node.darm("ingest", notes.toString()).out()).contains("2 documents: 2 new or changed");
             Files.delete(notes.resolve("a.md"));
 
-            assertThat(node.darm("ingest", notes.toString()).out())
-                    .contains("1 document: 1 new or changed, 0 unchanged, 0 skipped, and 1 withdrawn.");
+            CannedNode.Ran ran = node.darm("ingest", notes.toString());
+
+            assertThat(ran.out())
+                    .contains("1 document: 1 new or changed, 0 unchanged, 0 skipped, and 1 withdrawn.")
+                    .containsPattern("withdrawn \\S*a\\.md");
+            // it has the length and the time of the one that is gone
+            assertThat(ran.err()).doesNotContain("Moved");
         } finally {
             System.clearProperty("darm.state");
         }

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The time for which a command has printed nothing while it waits for nodes, in one request or in many that are each too short to say so. A command that waits for
@@ -32,7 +33,7 @@ public final class CommandSilence {
     private final LongSupplier nanos;
 
     /** For whom the command waits, as far as it has said so; the latest first. */
-    private final Deque<String> awaited = new ArrayDeque<>();
+    private final Deque<Supplier<String>> awaited = new ArrayDeque<>();
 
     /** Whether the command has neither printed nor asked anything, and does not wait for its user: on a slow machine that takes half a minute. */
     private boolean starting;
@@ -90,10 +91,15 @@ public final class CommandSilence {
 
     /** The command waits for {@code whom}, such as "the heads", with or without a request. */
     public static Spell waitingFor(String whom) {
+        return waitingFor(() -> whom);
+    }
+
+    /** The same in words that change, which another thread asks for. */
+    public static Spell waitingFor(Supplier<String> whom) {
         return OF_THIS_PROCESS.awaiting(whom);
     }
 
-    synchronized Spell awaiting(String whom) {
+    synchronized Spell awaiting(Supplier<String> whom) {
         begin();
         if (awaited.isEmpty()) waitBegan = nanos.getAsLong();
         awaited.push(whom);
@@ -168,7 +174,9 @@ public final class CommandSilence {
         if (requests == 0 && !starting || now - lastPrinted < LONGEST.toNanos()) return Optional.empty();
         return Optional.of("%s, %d s …"
                 .formatted(
-                        awaited.isEmpty() ? "Still at it" : "Waiting for " + awaited.peek(),
+                        awaited.isEmpty()
+                                ? "Still at it"
+                                : "Waiting for " + awaited.getFirst().get(),
                         Duration.ofNanos(now - waitBegan).toSeconds()));
     }
 }

@@ -86,7 +86,7 @@ class CommandSilenceTest {
 
     @Test
     void aWaitIsToldByItsName() {
-        try (var _ = silence.awaiting("the heads")) {
+        try (var _ = silence.awaiting(() -> "the heads")) {
             pass(9);
             assertThat(silence.due()).contains("Waiting for the heads, 9 s …");
         }
