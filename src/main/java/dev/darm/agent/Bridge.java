@@ -193,7 +193,7 @@ record Bridge(
 
     /** The answer that is left where this step led to {@code outcome}, which is none: the row of a key comes nearer than what {@code direct} has. */
     Extraction.Outcome insteadOf(Extraction.Outcome outcome, Extraction.Outcome direct) {
-        return key.isPresent()
+        return key.filter(one -> !one.leaves(direct)).isPresent()
                         && outcome instanceof Extraction.Unsupported near
                         && !near.nearest().isEmpty()
                 ? outcome

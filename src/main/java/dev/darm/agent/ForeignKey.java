@@ -6,10 +6,12 @@ import dev.darm.memory.encoding.Texts;
 import dev.darm.memory.recall.Candidate;
 import dev.darm.memory.recall.Found;
 import dev.darm.memory.recall.Question;
+import dev.darm.memory.recall.Question.Asks;
 import dev.darm.memory.recall.Row;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,9 +37,13 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
     /** Words that ask for the row itself. */
     private static final Set<String> NAME_WORDS = Set.of("name", "called", "title");
 
+    /** Verbs that say no more than that two things belong together, so no column need have them. */
+    private static final Pattern LINKING = Pattern.compile(
+            "(?i)host(?:s|ed)?|holds?|held|belong(?:s|ed)?|runs?|ran|play(?:s|ed)?|takes?|took|place|comes?|came|sells?|sold|located|based|assigned");
+
     /** Words that ask for another row than the one that is named, or for a past of which a table knows nothing. */
     private static final Pattern TURN = Kinds.anyOf(
-            "(?i)not|never|no longer|other|another|else|besides|except|apart|former(?:ly)?|previous(?:ly)?|before|used to|\\p{L}+n['\u2019]t");
+            "(?i)not|never|no longer|other|another|else|besides|except|apart|former(?:ly)?|previous(?:ly)?|before|used to|without|\\p{L}+n['\u2019]t");
 
     private static final Pattern COUNTING = Kinds.anyOf("(?i)how many|total|sum|all|altogether|average");
 
@@ -116,7 +122,7 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
                 && words(cell.head()).stream()
                         .filter(KEY_WORDS::contains)
                         .noneMatch(Texts.lowerCaseWords(question.text())::contains)
-                && (left.isEmpty() ? isNoName() : !hasAll(heads(from), left));
+                && (left.isEmpty() ? isKeyColumn() : !hasAll(heads(from), left));
     }
 
     private boolean isNoName() {
@@ -127,10 +133,17 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
         return words(cell.head()).stream().anyMatch(KEY_WORDS::contains);
     }
 
+    /** A sentence that answers stays the answer, and so does another row on the name. */
     private boolean goesBefore(Candidate answer) {
+        String text = answer.claim().text();
         return answer.claim().equals(from.claim())
-                || isANumber(name)
-                || !Texts.lowerCaseWords(answer.claim().text()).containsAll(name);
+                || !Row.of(text).cells().isEmpty()
+                        && (isANumber(name) || !Texts.lowerCaseWords(text).containsAll(name));
+    }
+
+    /** Whether {@code direct} stays where the rows of the key are no answer: a name in the cell may be what is asked for, a bare key is not. */
+    boolean leaves(Extraction.Outcome direct) {
+        return direct instanceof Extraction.Supported && !isKeyColumn();
     }
 
     private Bridge bridge() {
@@ -162,7 +175,8 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
         boolean complete = !isOwn()
                 || rows.size() <= MOST_ROWS
                         && !COUNTING.matcher(question.text()).find();
-        if (!complete || !left().isEmpty() && !hasAll(said, left()))
+        boolean asksForTheRow = EnumSet.of(Asks.THING, Asks.WHO, Asks.WHERE).contains(question.asks());
+        if (!complete || !(left().isEmpty() ? asksForTheRow : hasAll(said, left())))
             return new Extraction.Unsupported(
                     List.of(),
                     Extraction.NOT_SURE,
@@ -187,14 +201,19 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     private boolean isItsRow(Candidate one) {
         List<Row.Cell> cells = Row.of(one.claim().text()).cells();
-        if (cells.isEmpty() || !cells.getFirst().value().equalsIgnoreCase(cell.value())) return false;
         // each database counts from 1
-        if (isNoName() && !folder(one).equals(folder(from))) return false;
+        if (cells.isEmpty() || isNoName() && !folder(one).equals(folder(from))) return false;
         List<String> thing = thing(cell.head(), question);
-        List<String> own = thing(cells.getFirst().head(), question);
         boolean titled = hasAll(title(one), thing);
-        // a table of payments may begin with the supplier too
-        return own.isEmpty() ? titled : hasAll(own, thing) && (titled || hasAll(heads(one), left()));
+        Row.Cell first = cells.getFirst();
+        List<String> own = thing(first.head(), question);
+        if (!first.value().equalsIgnoreCase(cell.value())) return titled && own.equals(thing) && cells.contains(cell);
+        // a table of payments may begin with the supplier too, and one of the supplier's invoices with a bare "id"
+        return own.isEmpty()
+                ? titled
+                        && cells.stream()
+                                .noneMatch(other -> other.head().equalsIgnoreCase(cell.head()) && !other.equals(first))
+                : hasAll(own, thing) && (titled || hasAll(heads(one), left()));
     }
 
     private static String folder(Candidate one) {
@@ -229,9 +248,14 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
         // "the supplier of the product Hinge"
         said.addAll(ownThing());
         said.addAll(title(from));
+        // "the race of 2009", and a last name in a column of its own
+        for (Row.Cell other : Row.of(from.claim().text()).cells())
+            if (other.value().length() <= LONGEST_KEY)
+                said.addAll(Terms.informative(other.value(), question.language()));
         return termsBesideTheName().stream()
                 .filter(term -> !hasAll(said, List.of(term)))
                 .filter(term -> !NAME_WORDS.contains(question.words().get(term)))
+                .filter(term -> !LINKING.matcher(question.words().get(term)).matches())
                 .toList();
     }
 

@@ -259,16 +259,19 @@ final class Study extends AbstractBehavior<Study.Step> {
     private List<Hash> onlyRelabelled(Set<Hash> ids) {
         if (ids.isEmpty()) return List.of();
         Map<Hash, Integer> now = said.placesOfOwnWords();
-        Map<Hash, Integer> before = order.previous()
-                .map(version -> new Sayings(version).placesOfOwnWords())
-                .orElse(order.document().uri().startsWith(AgentSource.SCHEME) ? Map.of() : now);
+        Optional<Map<Hash, Integer>> before = order.previous().map(version -> new Sayings(version).placesOfOwnWords());
+        // a version that this node has not heard of had them once at least; the word of an agent has no earlier one
+        int unseen = order.document().uri().startsWith(AgentSource.SCHEME) ? 0 : 1;
         Set<Hash> held = new HashSet<>();
         for (LongTermEntry entry : known)
             entry.mentions().forEach(place -> held.add(OwnWords.id(entry.claim(), place.heading())));
         return ids.stream()
                 .filter(id -> {
                     Hash words = OwnWords.id(Objects.requireNonNull(claims.get(id)));
-                    return !held.contains(words) && now.getOrDefault(words, 0) <= before.getOrDefault(words, 0);
+                    return !held.contains(words)
+                            && now.getOrDefault(words, 0)
+                                    <= before.map(places -> places.getOrDefault(words, 0))
+                                            .orElse(unseen);
                 })
                 .toList();
     }

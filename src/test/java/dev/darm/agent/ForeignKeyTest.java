@@ -76,6 +76,9 @@ class ForeignKeyTest {
         agent.learn("shop/payments.csv", "supplierID,paid,amount\n3,2026-03-02,80.00\n1,2026-03-09,12.50\n");
         agent.learn("bakery/suppliers.csv", "supplierID,companyName,town\n2,Mill Lane,Leeds\n9,Yeast Bros,York\n");
         agent.learn("club.md", CLUB);
+        agent.learn("shop/notes.md", "The oak dowel was sent back to its supplier on 3 March.\n");
+        agent.learn("desk/tickets.csv", "ticket_id,customer_id,subject\n7,2,late parcel\n8,1,torn box\n");
+        agent.learn("desk/customer_orders.csv", "id,customer_id,city\n1,2,Leeds\n2,1,Lyon\n");
     }
 
     @AfterAll
@@ -93,6 +96,7 @@ class ForeignKeyTest {
         What is the phone of the skipper of Puffin? | 0461 7702
         Which parts does Tovaru Works supply? | Felt pad
         What does the part from Tovaru Works cost? | 0.40
+        Which supplier sells the felt pad? | Tovaru Works
         What is the depth of the berth of Tern? | 2.1 m
         """)
     void theRowThatACellNamesAnswers(String question, String right) throws IOException {
@@ -115,10 +119,21 @@ class ForeignKeyTest {
                 "How many parts does Holzkontor Nord supply?",
                 "Which is the cheapest part from Holzkontor Nord?",
                 "Which parts does Mill Lane supply?",
+                "In which city is the customer of ticket 7?",
+                "When did the supplier of the felt pad supply it?",
                 "Who is the skipper of Tern?"
             })
     void noKeyIsFollowedThatIsMissingOrInDoubtOrNotAskedAbout(String question) throws IOException {
         assertThat(agent.ask(question).path()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        When was the oak dowel sent back to the supplier? | 3 March
+        Which skipper sails Tern? | Boat: Tern
+        """)
+    void aSentenceOrANameInTheRowItselfStaysTheAnswer(String question, String right) throws IOException {
+        assertThat(agent.ask(question).text()).contains(right);
     }
 
     @Test

@@ -239,12 +239,14 @@ final class PdfRows {
 
     /** Whether a line without a name has in each column the sum of the last two rows or more: it is no further line of the last. */
     private boolean isSumOf(List<String> line, List<List<String>> rows) {
-        if (!line.getFirst().isEmpty()) return false;
+        if (!line.getFirst().isEmpty() || line.stream().anyMatch(cell -> !cell.isEmpty() && cents(cell) == 0))
+            return false;
         long[] left = line.stream().skip(1).mapToLong(PdfRows::cents).toArray();
         if (Arrays.stream(left).allMatch(amount -> amount == 0)) return false;
         for (int count = 1; count <= Math.min(rows.size(), MOST_SUMMED); count++) {
-            for (int at = 0; at < left.length; at++)
-                left[at] -= cents(rows.get(rows.size() - count).get(at + 1));
+            List<String> row = rows.get(rows.size() - count);
+            if (row.stream().noneMatch(AMOUNT.asMatchPredicate())) return false;
+            for (int at = 0; at < left.length; at++) left[at] -= cents(row.get(at + 1));
             if (count > 1 && Arrays.stream(left).allMatch(amount -> amount == 0)) return true;
         }
         return false;

@@ -254,16 +254,16 @@ record PdfTable(int start, int end, PdfColumns columns, List<String> head, List<
         for (int left = 1; left + 1 < head.size(); left += 2) {
             List<String> both = head.subList(left, left + 2);
             String year = String.join("", both);
-            if (!both.contains("") || !YEAR.matcher(year).find() || hasFiguresInBoth(left)) return head;
+            if (!both.contains("") || !YEAR.matcher(year).find() || isFilledInBoth(left)) return head;
             Collections.fill(names.subList(left, left + 2), year);
         }
         return names;
     }
 
-    private boolean hasFiguresInBoth(int left) {
+    private boolean isFilledInBoth(int left) {
         return rows.stream()
                 .anyMatch(row -> row.subList(left, left + 2).stream()
-                        .allMatch(cell -> cell.chars().anyMatch(Character::isDigit)));
+                        .allMatch(cell -> cell.chars().anyMatch(Character::isLetterOrDigit)));
     }
 
     private static List<String> cells(List<String> row) {

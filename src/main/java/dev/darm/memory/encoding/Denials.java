@@ -34,9 +34,17 @@ final class Denials {
                     + "|(?:not|never|(?:not|no longer) (?:allowed|permitted|entitled)|forbidden|prohibited) to|(?:refrain|prohibited|forbidden) from"
                     + "|(?:darf|d\u00FCrfen) nicht|ist (?:es )?(?:verboten|untersagt)|est interdit de|ne (?:doit|doivent|pas)(?: pas)?|(?:est\u00E1|queda) prohibido|no (?:debe|puede|podr\u00E1)n?)");
 
+    /** Such a sentence is over, and only leaves out what it said before: "Ada will come, Ben will not". */
+    private static final Pattern ELLIPTIC =
+            Pattern.compile("(?i), | (?:but|though) | (?:and|or) (?:\\w+ not|cannot|\\w+n['\\u2019]t)$");
+
+    /** An item with a subject of its own completes no sentence. */
+    private static final Pattern SUBJECT =
+            Pattern.compile("(?i)(?:the|an?|we|i|you|he|she|it|they|this|there|my|our) ");
+
     /** A lead-in that calls the statements below it false. */
     private static final Pattern UNTRUE = Pattern.compile(
-            "(?iU)(?:(?:all (?:of )?)?(?:the following|these|those|this)(?: (?:\\w+ )?(?:statements?|claims?|assertions?|beliefs?|rumou?rs?|facts?))? (?:is|are|was|were|turned out(?: to be)?|proved(?: to be)?)"
+            "(?iU)(?:(?:all (?:of )?)?(?:the following|these|those)(?: (?:\\w+ )?(?:statements?|claims?|assertions?|beliefs?|rumou?rs?|facts?))? (?:is|are|was|were|turned out(?: to be)?|proved(?: to be)?)"
                     + "|(?:(?:die )?folgende[ns]?|diese)(?: (?:aussagen|behauptungen))? (?:ist|sind)) (?:all |both |simply |alle )?(?:false|wrong|untrue|incorrect|myths|lies|falsch|unwahr)");
 
     /** An item that says by itself on which side it stands. */
@@ -60,11 +68,15 @@ final class Denials {
      * @param items the indexes of their first lines
      */
     static void mark(List<String> lines, int above, List<Integer> items) {
-        if (!isAHeading(lines, above) && breaksOff(lead(lines, above)))
+        boolean open = breaksOff(lead(lines, above))
+                && items.stream()
+                        .noneMatch(at -> SUBJECT.matcher(Suppositions.words(lines.get(at)))
+                                .lookingAt());
+        if (open && !isAHeading(lines, above))
             lines.set(above, Texts.withoutClosing(lines.get(above), ".\u2026 \u00A0") + ":");
         String lead = lead(lines, above);
         boolean leadsIn = lead.endsWith(":") || LeadIns.announces(lead);
-        denial(lead, leadsIn)
+        denial(lead, leadsIn, open)
                 .filter(any -> !becomeOneClaim(lines, items, leadsIn))
                 .ifPresent(words -> items.forEach(at -> before(words, lines, at)));
     }
@@ -93,7 +105,7 @@ final class Denials {
     }
 
     /** The last sentence of {@code lead}, or the end of a long one, where that denies. */
-    private static Optional<String> denial(String lead, boolean leadsIn) {
+    private static Optional<String> denial(String lead, boolean leadsIn, boolean open) {
         String whole = Texts.withoutClosing(lead, ":.\u2026!=# \u00A0");
         String last = BEFORE_WORDS
                 .matcher(whole.substring(whole.lastIndexOf(". ") + 1))
@@ -103,7 +115,7 @@ final class Denials {
                     + last.substring(Math.max(last.length() - LONGEST, last.indexOf(' ', last.length() - LONGEST)));
         boolean turns = HEADING.matcher(last).matches()
                 || leadsIn && (denies(last) || UNTRUE.matcher(last).matches())
-                || breaksOff(lead);
+                || open;
         return turns ? Optional.of(last) : Optional.empty();
     }
 
@@ -115,7 +127,10 @@ final class Denials {
         String open = Texts.withoutClosing(lead.replace("...", ""), "\u2026=# \u00A0");
         String last =
                 BEFORE_WORDS.matcher(open.substring(open.lastIndexOf(". ") + 1)).replaceFirst("");
-        return BREAKS_OFF.matcher(last).matches() && !CONDITION.matcher(last).find() && denies(last);
+        return BREAKS_OFF.matcher(last).matches()
+                && !CONDITION.matcher(last).find()
+                && !ELLIPTIC.matcher(last).find()
+                && denies(last);
     }
 
     private static boolean denies(String sentence) {

@@ -131,6 +131,7 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
     static NoteDate of(String uri, List<String> lines, NoteFacts front) {
         Optional<LocalDate> named = named(uri);
         boolean ofAMeeting = false;
+        boolean belowItsTitle = false;
         for (int i = front.begin(), seen = 0; named.isEmpty() && i < front.end() && seen < LINES_FOR_A_TITLE; i++) {
             if (lines.get(i).isBlank()) continue;
             seen++;
@@ -138,8 +139,10 @@ record NoteDate(Optional<LocalDate> day, boolean daily) {
             if (beginsReleases(lines, i)) break;
             Optional<String> title = BlockMarks.heading(line).map(heading -> heading.text());
             named = title.flatMap(NoteDate::said).or(() -> dateline(line));
-            if (named.isEmpty() && ofAMeeting) named = dateField(line).or(() -> dayAndPlace(line));
-            ofAMeeting |= title.filter(MEETING.asPredicate()).isPresent();
+            if (named.isEmpty() && ofAMeeting) named = dateField(line);
+            if (named.isEmpty() && belowItsTitle) named = dayAndPlace(line);
+            belowItsTitle = title.filter(MEETING.asPredicate()).isPresent();
+            ofAMeeting |= belowItsTitle;
         }
         return named.isPresent() ? new NoteDate(named, true) : new NoteDate(front.date(), false);
     }

@@ -22,6 +22,9 @@ final class TableMends {
 
     private static final Pattern COLUMN_GROUP = Pattern.compile("<colgroup>(?:<col\\b[^<>]*+>)++</colgroup>");
 
+    private static final Pattern USUAL_HEAD = Pattern.compile(
+            "(?i)#|\\b(?:name|title|description|notes?|type|value|item|status|date|owner|comments?|instructions)\\b");
+
     /** PostgreSQL's last line. */
     private static final Pattern COUNT = Pattern.compile("\\(\\d{1,9} rows?\\) *+");
 
@@ -93,6 +96,7 @@ final class TableMends {
         top.set(1, top.get(1).substring(group.end()));
         List<String> names = plainCells(top.get(2));
         if (names.size() > 2
+                && names.stream().anyMatch(USUAL_HEAD.asPredicate())
                 && plainCells(top.getFirst()).stream().allMatch(String::isEmpty)
                 && names.stream()
                         .noneMatch(name ->

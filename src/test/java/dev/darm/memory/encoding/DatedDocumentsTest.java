@@ -65,16 +65,19 @@ class DatedDocumentsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "**Date:** May 14, 2019  \n**Time:** 11:00",
-                "- **Date**: 2019-05-14",
-                "Datum: 14. Mai 2019",
-                "14 May 2019 Harbour Hall, Husum",
-                "Tuesday, May 14, 2019 at 7 pm"
-            })
+            strings = {"**Date:** May 14, 2019  \n**Time:** 11:00", "- **Date**: 2019-05-14", "Datum: 14. Mai 2019"})
     void aFieldBelowTheTitleOfMinutesDatesThem(String field) {
         assertThat(placed("a.md", "# Minutes\n## Pier board\n" + field + "\n\nThe fee is low.\n"))
                 .anyMatch(claim -> claim.endsWith("2019-05-14] The fee is low."));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"14 May 2019 Harbour Hall, Husum", "Tuesday, May 14, 2019 at 7 pm"})
+    void soDoesADayWithItsPlaceRightBelowTheTitle(String line) {
+        assertThat(placed("a.md", "# Pier AGM 2019 minutes\n\n" + line + "\n\nThe fee is low.\n"))
+                .anyMatch(claim -> claim.endsWith("2019-05-14] The fee is low."));
+        assertThat(placed("a.md", "# Minutes\n\nNext meeting:\n\n" + line + "\n\nThe fee is low.\n"))
+                .noneMatch(claim -> claim.contains("2019-05-14"));
     }
 
     @Test

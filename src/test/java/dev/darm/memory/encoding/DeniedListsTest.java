@@ -59,7 +59,15 @@ class DeniedListsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Some do, and we do not.", "## Why you should not", "The flag is false:", "## Ready or not"})
+            strings = {
+                "Some do, and we do not.",
+                "## Why you should not",
+                "The flag is false:",
+                "## Ready or not",
+                "Ada will come, Ben will not",
+                "## What we can and cannot",
+                "This is wrong:"
+            })
     void otherWordsThatEndLikeThatTurnNothing(String lead) {
         assertThat(read("a.md", lead)).contains(ITEM);
     }

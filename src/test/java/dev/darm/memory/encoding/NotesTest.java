@@ -579,13 +579,11 @@ class NotesTest {
     }
 
     @Test
-    void aCommentOfObsidianMayBeginBehindASentence() {
+    void aTableOfConfluenceWithoutAHeadKeepsItsFirstRow() {
         assertThat(claims(
                         "a.md",
-                        "The tank holds 200 litres. %% private\n\nThe tank leaks.\n\nso far %%\n\nThe tap is new.\n"))
-                .containsExactly("The tank holds 200 litres.", "The tap is new.");
-        assertThat(claims("a.md", "The sign %% is printed once.\n\nThe tank leaks.\n\nIt is full at 90 %%.\n"))
-                .contains("The tank leaks.");
+                        "||||\n<colgroup><col /></colgroup>|---|---|---|\n|Ada|Sales|Oslo|\n|Ben|Repairs|Kiel|\n"))
+                .hasSize(2);
     }
 
     @Test
