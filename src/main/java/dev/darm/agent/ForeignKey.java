@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,9 +26,10 @@ import java.util.stream.Stream;
  * the rows that have it ({@code docs/decisions/0075-foreign-keys.md}).
  *
  * @param from the claim of the row that has {@code cell}
+ * @param cells all of that row
  * @param name the words by which the question names that row, in lower case
  */
-record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell cell) {
+record ForeignKey(Question question, Candidate from, List<Row.Cell> cells, List<String> name, Row.Cell cell) {
 
     /** Words of a head that only say that its cells are keys. */
     private static final Set<String> KEY_WORDS = Set.of("id", "key", "code", "no", "nr", "num", "number", "ref");
@@ -86,7 +86,7 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     /** The cells of {@code row} whose column the question has beside all of another cell. */
     private static Stream<ForeignKey> in(Candidate row, Question question, List<String> words) {
-        List<Row.Cell> cells = Row.of(row.claim().text()).cells();
+        List<Row.Cell> cells = cellsOf(row);
         List<ForeignKey> keys = new ArrayList<>();
         for (Row.Cell naming : cells) {
             List<String> name = Texts.lowerCaseWords(naming.value());
@@ -97,7 +97,7 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
                     : !Terms.carrying(naming.value()).isEmpty();
             if (!telling) continue;
             for (Row.Cell cell : cells) {
-                ForeignKey key = new ForeignKey(question, row, name, cell);
+                ForeignKey key = new ForeignKey(question, row, cells, name, cell);
                 if (!cell.equals(naming) && key.leadsAway()) keys.add(key);
             }
         }
@@ -106,23 +106,27 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     /** Whether it is the key of its own row, so that the way leads back. */
     private boolean isOwn() {
-        return cell.equals(Row.of(from.claim().text()).cells().getFirst());
+        return cell.equals(cells.getFirst());
     }
 
     /** Whether the question asks about the thing of the cell, and not for the cell or for more of its own row. */
     private boolean leadsAway() {
-        List<String> left = left();
         if (cell.value().length() > LONGEST_KEY
                 || NO_VALUE.matcher(cell.value()).matches()) return false;
-        if (isOwn()) return isKeyColumn() && !left.isEmpty() && !hasAll(heads(from), left);
+        if (!(isOwn() ? isKeyColumn() : isAskedAbout())) return false;
+        List<String> left = left();
+        return left.isEmpty() ? !isOwn() && isKeyColumn() : !hasAll(heads(cells), left);
+    }
+
+    /** Whether the question has the thing of the column, and not its word for a key. */
+    private boolean isAskedAbout() {
         List<String> thing = thing(cell.head(), question);
         return hasAll(termsBesideTheName(), thing)
                 // "partName" is of the part itself
                 && !thing.equals(ownThing())
                 && words(cell.head()).stream()
                         .filter(KEY_WORDS::contains)
-                        .noneMatch(Texts.lowerCaseWords(question.text())::contains)
-                && (left.isEmpty() ? isKeyColumn() : !hasAll(heads(from), left));
+                        .noneMatch(Texts.lowerCaseWords(question.text())::contains);
     }
 
     private boolean isNoName() {
@@ -135,10 +139,10 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     /** A sentence that answers stays the answer, and so does another row on the name. */
     private boolean goesBefore(Candidate answer) {
-        String text = answer.claim().text();
         return answer.claim().equals(from.claim())
-                || !Row.of(text).cells().isEmpty()
-                        && (isANumber(name) || !Texts.lowerCaseWords(text).containsAll(name));
+                || !cellsOf(answer).isEmpty()
+                        && (isANumber(name)
+                                || !Texts.lowerCaseWords(answer.claim().text()).containsAll(name));
     }
 
     /** Whether {@code direct} stays where the rows of the key are no answer: a name in the cell may be what is asked for, a bare key is not. */
@@ -148,13 +152,14 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     private Bridge bridge() {
         Set<String> description = new TreeSet<>(question.words().keySet());
-        left().forEach(description::remove);
+        List<String> left = left();
+        left.forEach(description::remove);
         // both spellings of the head, for the other table may have either
         String search = Stream.of(
                         Stream.of(cell.head(), cell.value()),
                         words(cell.head()).stream(),
                         isOwn() ? words(file(from)).stream() : Stream.<String>empty(),
-                        left().stream().map(question.words()::get))
+                        left.stream().map(question.words()::get))
                 .flatMap(some -> some)
                 .distinct()
                 .collect(Collectors.joining(" "));
@@ -163,20 +168,21 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
 
     /** The rows among {@code found} that the key leads to; no answer unless they have a column for each word that is left to ask. */
     Extraction.Outcome rows(Found.Context found) {
+        List<String> left = left();
         List<Candidate> rows = found.candidates().stream()
                 .filter(ForeignKey::isBelieved)
-                .filter(isOwn() ? this::refersToIt : this::isItsRow)
+                .filter(one -> isOwn() ? refersToIt(one, left) : isItsRow(one, left))
                 .toList();
         if (rows.isEmpty() || rows.size() > 1 && !isOwn())
             return new Extraction.Unsupported(List.of(), Extraction.NOT_SURE, List.of(), 0);
         Candidate row = rows.getFirst();
-        List<String> said = new ArrayList<>(heads(row));
+        List<String> said = new ArrayList<>(heads(cellsOf(row)));
         if (isOwn()) said.addAll(title(row));
         boolean complete = !isOwn()
                 || rows.size() <= MOST_ROWS
                         && !COUNTING.matcher(question.text()).find();
         boolean asksForTheRow = EnumSet.of(Asks.THING, Asks.WHO, Asks.WHERE).contains(question.asks());
-        if (!complete || !(left().isEmpty() ? asksForTheRow : hasAll(said, left())))
+        if (!complete || !(left.isEmpty() ? asksForTheRow : hasAll(said, left)))
             return new Extraction.Unsupported(
                     List.of(),
                     Extraction.NOT_SURE,
@@ -188,32 +194,36 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
     }
 
     /** Whether {@code one} is of a table that the question names, and has this key in a column for such keys. */
-    private boolean refersToIt(Candidate one) {
+    private boolean refersToIt(Candidate one, List<String> left) {
         List<String> own = thing(cell.head(), question);
         List<String> kind = own.isEmpty() ? title(from) : own;
         return !one.claim().equals(from.claim())
                 && folder(one).equals(folder(from))
-                && left().stream().anyMatch(term -> hasAll(title(one), List.of(term)))
-                && Row.of(one.claim().text()).cells().stream()
+                && left.stream().anyMatch(term -> hasAll(title(one), List.of(term)))
+                && cellsOf(one).stream()
                         .anyMatch(other -> other.value().equalsIgnoreCase(cell.value())
                                 && hasAll(kind, thing(other.head(), question)));
     }
 
-    private boolean isItsRow(Candidate one) {
-        List<Row.Cell> cells = Row.of(one.claim().text()).cells();
+    private boolean isItsRow(Candidate one, List<String> left) {
+        List<Row.Cell> its = cellsOf(one);
         // each database counts from 1
-        if (cells.isEmpty() || isNoName() && !folder(one).equals(folder(from))) return false;
+        if (its.isEmpty() || isNoName() && !folder(one).equals(folder(from))) return false;
         List<String> thing = thing(cell.head(), question);
         boolean titled = hasAll(title(one), thing);
-        Row.Cell first = cells.getFirst();
+        Row.Cell first = its.getFirst();
         List<String> own = thing(first.head(), question);
-        if (!first.value().equalsIgnoreCase(cell.value())) return titled && own.equals(thing) && cells.contains(cell);
+        if (!first.value().equalsIgnoreCase(cell.value())) return titled && own.equals(thing) && its.contains(cell);
         // a table of payments may begin with the supplier too, and one of the supplier's invoices with a bare "id"
         return own.isEmpty()
                 ? titled
-                        && cells.stream()
+                        && its.stream()
                                 .noneMatch(other -> other.head().equalsIgnoreCase(cell.head()) && !other.equals(first))
-                : hasAll(own, thing) && (titled || hasAll(heads(one), left()));
+                : hasAll(own, thing) && (titled || hasAll(heads(its), left));
+    }
+
+    private static List<Row.Cell> cellsOf(Candidate one) {
+        return Row.of(one.claim().text()).cells();
     }
 
     private static String folder(Candidate one) {
@@ -249,7 +259,7 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
         said.addAll(ownThing());
         said.addAll(title(from));
         // "the race of 2009", and a last name in a column of its own
-        for (Row.Cell other : Row.of(from.claim().text()).cells())
+        for (Row.Cell other : cells)
             if (other.value().length() <= LONGEST_KEY)
                 said.addAll(Terms.informative(other.value(), question.language()));
         return termsBesideTheName().stream()
@@ -260,11 +270,11 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
     }
 
     private List<String> ownThing() {
-        return thing(Row.of(from.claim().text()).cells().getFirst().head(), question);
+        return thing(cells.getFirst().head(), question);
     }
 
-    private List<String> heads(Candidate row) {
-        return Row.of(row.claim().text()).cells().stream()
+    private List<String> heads(List<Row.Cell> row) {
+        return row.stream()
                 .flatMap(one -> Terms.informative(String.join(" ", words(one.head())), question.language()).stream())
                 .flatMap(term -> term.equals("price") ? Stream.of(term, "cost") : Stream.of(term))
                 .toList();
@@ -291,8 +301,7 @@ record ForeignKey(Question question, Candidate from, List<String> name, Row.Cell
     }
 
     private static List<String> words(String head) {
-        return Texts.lowerCaseWords(
-                HUMP.matcher(head).replaceAll(" ").replace('_', ' ').toLowerCase(Locale.ROOT));
+        return Texts.lowerCaseWords(HUMP.matcher(head).replaceAll(" "));
     }
 
     /** Whether there are {@code wanted}, and each is among {@code terms}: "supplies" will do for "supplier". */

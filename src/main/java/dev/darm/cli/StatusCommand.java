@@ -132,8 +132,8 @@ final class StatusCommand implements Callable<Integer> {
 
     /** Describes a node that does not answer. If it runs on this machine, its supervisor knows more. */
     private String silent(String address) {
-        return target.process(address)
-                .flatMap(process -> process.running().isPresent()
+        Optional<NodeProcess> here = target.process(address);
+        return here.flatMap(process -> process.running().isPresent()
                         ? Optional.of(
                                 "%-10s runs, but does not answer: it starts, stops, is busy, or hangs (%s; see `./darm logs`)%s"
                                         .formatted(
@@ -146,8 +146,7 @@ final class StatusCommand implements Callable<Integer> {
                         : process.supervision()
                                 .map(said -> "%-10s %s".formatted(process.name(), said.words(Instant.now()))))
                 .orElseGet(() -> "%-10s does not answer (%s)"
-                        .formatted(
-                                target.process(address).map(NodeProcess::name).orElse(""), address));
+                        .formatted(here.map(NodeProcess::name).orElse(""), address));
     }
 
     private static void line(JsonNode status, PrintWriter out) {
@@ -278,11 +277,15 @@ final class StatusCommand implements Callable<Integer> {
                         "%-28s %,d%n", entry.getKey(), entry.getValue().asLong()));
     }
 
-    /** The members that have the role of a head and are no validators. */
-    private static List<String> seatless(JsonNode status) {
-        List<String> seated = stream(status.path("validators"))
+    private static List<String> seated(JsonNode status) {
+        return stream(status.path("validators"))
                 .map(one -> one.path("name").asText())
                 .toList();
+    }
+
+    /** The members that have the role of a head and are no validators. */
+    private static List<String> seatless(JsonNode status) {
+        List<String> seated = seated(status);
         return stream(status.path("members"))
                 .filter(member -> stream(member.path("roles"))
                         .anyMatch(role -> role.asText().equals("head")))
@@ -293,9 +296,7 @@ final class StatusCommand implements Callable<Integer> {
 
     /** The validators of which the node knows nothing but their seat. */
     private static List<String> vacant(JsonNode status) {
-        List<String> names = new ArrayList<>(stream(status.path("validators"))
-                .map(one -> one.path("name").asText())
-                .toList());
+        List<String> names = new ArrayList<>(seated(status));
         status.path("members")
                 .forEach(member -> names.remove(member.path("name").asText()));
         status.path("absent").forEach(absent -> names.remove(absent.asText()));

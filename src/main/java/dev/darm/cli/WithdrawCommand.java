@@ -50,6 +50,7 @@ final class WithdrawCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Duration GLANCE = Duration.ofSeconds(1);
     private static final int MOST_BLOCKS = 8;
+    private static final int MOST_MEANT = 8;
 
     /** Entries that a node may be made to count a second; it goes through all of the source each time. */
     private static final int COUNTED = 20_000;
@@ -160,7 +161,7 @@ final class WithdrawCommand implements Callable<Integer> {
                 .valueStream()
                 .map(JsonNode::asText)
                 .filter(uri -> uri.endsWith("/" + source))
-                .limit(MOST_BLOCKS)
+                .limit(MOST_MEANT)
                 .toList();
         if (!meant.isEmpty())
             throw new Failure(

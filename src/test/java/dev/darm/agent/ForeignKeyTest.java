@@ -90,6 +90,7 @@ class ForeignKeyTest {
     @CsvSource(delimiter = '|', textBlock = """
         In which town is the supplier of the brass hinge? | Girona
         Which company supplies the oak dowel? | Holzkontor Nord
+        Who supplies the brass hinge? | Ferreteria Sol
         Who is the supplier of the felt pad? | Tovaru Works
         Who is our contact at the supplier of part 1? | Nuria Vidal
         In which room is the shelf of the felt pad? | attic

@@ -68,13 +68,15 @@ final class Denials {
      * @param items the indexes of their first lines
      */
     static void mark(List<String> lines, int above, List<Integer> items) {
-        boolean open = breaksOff(lead(lines, above))
+        String lead = lead(lines, above);
+        boolean open = breaksOff(lead)
                 && items.stream()
                         .noneMatch(at -> SUBJECT.matcher(Suppositions.words(lines.get(at)))
                                 .lookingAt());
-        if (open && !isAHeading(lines, above))
+        if (open && !isAHeading(lines, above)) {
             lines.set(above, Texts.withoutClosing(lines.get(above), ".\u2026 \u00A0") + ":");
-        String lead = lead(lines, above);
+            lead = lead(lines, above);
+        }
         boolean leadsIn = lead.endsWith(":") || LeadIns.announces(lead);
         denial(lead, leadsIn, open)
                 .filter(any -> !becomeOneClaim(lines, items, leadsIn))
@@ -106,10 +108,7 @@ final class Denials {
 
     /** The last sentence of {@code lead}, or the end of a long one, where that denies. */
     private static Optional<String> denial(String lead, boolean leadsIn, boolean open) {
-        String whole = Texts.withoutClosing(lead, ":.\u2026!=# \u00A0");
-        String last = BEFORE_WORDS
-                .matcher(whole.substring(whole.lastIndexOf(". ") + 1))
-                .replaceFirst("");
+        String last = lastSentence(Texts.withoutClosing(lead, ":.\u2026!=# \u00A0"));
         if (last.length() > LONGEST)
             last = "\u2026"
                     + last.substring(Math.max(last.length() - LONGEST, last.indexOf(' ', last.length() - LONGEST)));
@@ -119,14 +118,16 @@ final class Denials {
         return turns ? Optional.of(last) : Optional.empty();
     }
 
+    private static String lastSentence(String text) {
+        return BEFORE_WORDS.matcher(text.substring(text.lastIndexOf(". ") + 1)).replaceFirst("");
+    }
+
     private static boolean isAHeading(List<String> lines, int at) {
         return BlockMarks.heading(lines.get(at)).isPresent() || BlockMarks.underline(lines.get(at)) > 0;
     }
 
     private static boolean breaksOff(String lead) {
-        String open = Texts.withoutClosing(lead.replace("...", ""), "\u2026=# \u00A0");
-        String last =
-                BEFORE_WORDS.matcher(open.substring(open.lastIndexOf(". ") + 1)).replaceFirst("");
+        String last = lastSentence(Texts.withoutClosing(lead.replace("...", ""), "\u2026=# \u00A0"));
         return BREAKS_OFF.matcher(last).matches()
                 && !CONDITION.matcher(last).find()
                 && !ELLIPTIC.matcher(last).find()
