@@ -20,21 +20,22 @@ final class AkkaSettings {
     /** With more nodes on one machine they keep each other waiting longer than the usual times allow, most of all while each greets each by TLS. */
     private static final int CROWD = 6;
 
-    /** For each node of such a machine, the least times in which nodes must have met. */
+    /** For each node of such a machine, the least times in which nodes must have met and be heard steadily. */
     private static final Map<String, Duration> TO_MEET = Map.of(
             "akka.cluster.shutdown-after-unsuccessful-join-seed-nodes", Duration.ofSeconds(15),
-            "akka.remote.artery.advanced.handshake-timeout", Duration.ofSeconds(5));
+            "akka.remote.artery.advanced.handshake-timeout", Duration.ofSeconds(5),
+            "akka.cluster.failure-detector.acceptable-early-pause", Duration.ofSeconds(5));
 
     /** The same before one is given up. They are for a fleet on one machine: no network can be cut within it, and a node that ended is replaced by its next start. */
     private static final Map<String, Duration> TO_GIVE_UP = Map.of(
             "akka.cluster.failure-detector.acceptable-heartbeat-pause", Duration.ofSeconds(4),
             "akka.cluster.split-brain-resolver.stable-after", Duration.ofMillis(1500));
 
-    /** A machine that takes so long to read a node's settings counts as one with a node for each second of that. Four nodes with a tenth of two processors took 23 s. */
-    private static final Duration SLOW_READING = Duration.ofSeconds(10);
-
-    /** … but with no more nodes than these, for the process may have been suspended. */
+    /** A machine counts as one with a node for each second that it takes to read a node's settings, but with no more than these, for the process may have been suspended. */
     private static final int MOST_BY_READING = 25;
+
+    /** From so long a reading on the machine is slow for good, and not only while nodes meet. Four nodes with a tenth of two processors took 23 s. */
+    static final Duration SLOW_READING = Duration.ofSeconds(10);
 
     private AkkaSettings() {}
 
@@ -46,7 +47,11 @@ final class AkkaSettings {
             akka.put("akka.management.http.bind-hostname", node.network().bindHost());
         }
         cluster(node, akka);
-        if (isOnOneMachine(node)) patience(node, node.cluster().nodes().size(), akka);
+        int crowd = node.cluster().nodes().size();
+        if (isOnOneMachine(node) && crowd > CROWD) {
+            lengthen(node, TO_MEET, crowd, akka);
+            lengthen(node, TO_GIVE_UP, crowd, akka);
+        }
         akka.put("akka.management.http.hostname", node.network().self().host());
         akka.put("akka.management.http.port", node.network().self().httpPort());
         // the gateway's own timeouts come first: they answer with what was late
@@ -95,11 +100,12 @@ final class AkkaSettings {
         akka.put("akka.cluster.roles", roles);
     }
 
-    /** The longer times of a node whose process took {@code reading} for its settings; empty where that tells of no slow machine. */
+    /** The longer times of a node whose process took {@code reading} for its settings. */
     static Config forItsPace(NodeConfig node, Duration reading) {
         Map<String, Object> akka = new LinkedHashMap<>();
-        if (reading.compareTo(SLOW_READING) >= 0)
-            patience(node, (int) Math.min(MOST_BY_READING, reading.toSeconds()), akka);
+        int crowd = (int) Math.min(MOST_BY_READING, reading.toSeconds());
+        lengthen(node, TO_MEET, crowd, akka);
+        if (reading.compareTo(SLOW_READING) >= 0 && isOnOneMachine(node)) lengthen(node, TO_GIVE_UP, crowd, akka);
         return ConfigFactory.parseMap(akka, "derived from a slow start");
     }
 
@@ -107,11 +113,8 @@ final class AkkaSettings {
         return node.cluster().nodes().stream().map(NodeAddress::host).distinct().count() == 1;
     }
 
-    private static void patience(NodeConfig node, int crowd, Map<String, Object> akka) {
-        if (crowd <= CROWD) return;
-        Map<String, Duration> times = new TreeMap<>(TO_MEET);
-        if (isOnOneMachine(node)) times.putAll(TO_GIVE_UP);
-        times.forEach((path, each) -> {
+    private static void lengthen(NodeConfig node, Map<String, Duration> times, int crowd, Map<String, Object> akka) {
+        new TreeMap<>(times).forEach((path, each) -> {
             Duration least = each.multipliedBy(crowd);
             if (!node.all().getString(path).equals("off")
                     && node.all().getDuration(path).compareTo(least) < 0) akka.put(path, least.toMillis() + " ms");

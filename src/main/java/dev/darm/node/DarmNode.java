@@ -96,12 +96,12 @@ public final class DarmNode {
         ciphers.join()
                 .ifPresent(why -> LOG.info("ciphers are the JDK's own, as BoringSSL does not load here: {}", why));
         Duration reading = Duration.ofNanos(System.nanoTime() - begun);
-        Config patience = AkkaSettings.forItsPace(config, reading);
-        if (!patience.isEmpty())
+        if (reading.compareTo(AkkaSettings.SLOW_READING) >= 0)
             LOG.warn(
                     "this machine is slow or busy: it took {} s to read the settings, so this node waits longer for the others",
                     reading.toSeconds());
-        DarmNode node = start(config, patience, models);
+        else LOG.info("read the settings in {} ms", reading.toMillis());
+        DarmNode node = start(config, AkkaSettings.forItsPace(config, reading), models);
         GatewayDoor.of(node.system).offer(conversion);
         node.awaitItsEnd();
         stopped(node.config, node.system).ifPresent(why -> System.err.println("darm: " + why.getMessage()));

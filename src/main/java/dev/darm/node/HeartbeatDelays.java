@@ -20,18 +20,33 @@ final class HeartbeatDelays {
     /** After so long even a very slow node is given up: its place must be taken. */
     private static final long LONGEST = 60_000;
 
+    /** A peer is new until it was heard for so long. Its first heartbeat may be one that Akka makes up, a second after it asked for one. */
+    private static final long NEW = 30_000;
+
     /** Those that were heard lately. */
     private final List<Peer> peers = new ArrayList<>();
+
+    private final long earlyPause;
+
+    /** @param earlyPause how long a new peer may be silent, whatever pauses were seen */
+    HeartbeatDelays(long earlyPause) {
+        this.earlyPause = earlyPause;
+    }
 
     /** The pauses between the heartbeats of one peer. */
     static final class Peer {
 
+        private final long met;
         private long last;
         private long began;
         private long longest;
         private long longestBefore;
 
-        private Peer() {}
+        private Peer(long now) {
+            met = now;
+            last = now;
+            began = now;
+        }
 
         private void heartbeat(long now) {
             turn(now);
@@ -55,9 +70,7 @@ final class HeartbeatDelays {
     /** The first heartbeat of a peer, or the first after a long silence, which tells of no pause. */
     synchronized Peer first(long now) {
         forget(now);
-        Peer peer = new Peer();
-        peer.last = now;
-        peer.began = now;
+        Peer peer = new Peer(now);
         peers.add(peer);
         return peer;
     }
@@ -71,7 +84,8 @@ final class HeartbeatDelays {
 
     /** Whether the silence of {@code peer} is no longer than it may be in a fleet as slow as this one. */
     synchronized boolean mayBeSlow(Peer peer, long now) {
-        return now - peer.last <= patience(now);
+        long silence = now - peer.last;
+        return silence <= patience(now) || peer.last - peer.met < NEW && silence <= earlyPause;
     }
 
     private void forget(long now) {
@@ -82,6 +96,7 @@ final class HeartbeatDelays {
     synchronized long patience(long now) {
         forget(now);
         long[] pauses = peers.stream()
+                .filter(peer -> peer.last > peer.met)
                 .mapToLong(peer -> peer.longestPause(now))
                 .sorted()
                 .toArray();

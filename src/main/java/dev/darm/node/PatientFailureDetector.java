@@ -28,8 +28,9 @@ public final class PatientFailureDetector implements FailureDetector {
     /** Called by Akka. */
     public PatientFailureDetector(Config config, EventStream events) {
         this.akka = new PhiAccrualFailureDetector(config, events);
+        long earlyPause = config.getDuration("acceptable-early-pause").toMillis();
         synchronized (FLEETS) {
-            this.fleet = FLEETS.computeIfAbsent(events, none -> new HeartbeatDelays());
+            this.fleet = FLEETS.computeIfAbsent(events, none -> new HeartbeatDelays(earlyPause));
         }
     }
 

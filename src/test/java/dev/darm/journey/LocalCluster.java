@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,6 +34,9 @@ import org.awaitility.core.ConditionFactory;
 final class LocalCluster implements AutoCloseable {
 
     static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Tells a command that hangs from a slow one: beside two dozen busy processes {@code up} took three minutes. */
+    private static final int HANGS_AFTER_MINUTES = 10;
 
     final Path folder;
     final List<String> names = new ArrayList<>();
@@ -129,7 +133,7 @@ final class LocalCluster implements AutoCloseable {
                 .redirectError(err.toFile())
                 .start();
         begun.accept(process);
-        if (!process.waitFor(240, TimeUnit.SECONDS)) {
+        if (!process.waitFor(HANGS_AFTER_MINUTES, TimeUnit.MINUTES)) {
             process.destroyForcibly();
             throw new IOException(
                     "darm " + List.of(arguments) + " did not end: " + Files.readString(out) + Files.readString(err));
@@ -181,7 +185,23 @@ final class LocalCluster implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         headers.forEach(request::setHeader);
-        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        try {
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (ConnectException e) {
+            // the logs go with the test's folder
+            throw (ConnectException)
+                    new ConnectException(names.get(node) + " does not listen; " + endsOf(node) + lastLines(30))
+                            .initCause(e);
+        }
+    }
+
+    /** The supervisor's lines on why the node ended. */
+    private List<String> endsOf(int node) {
+        try {
+            return log(node).lines().filter(line -> line.contains(" is down: ")).toList();
+        } catch (IOException e) {
+            return List.of(e.toString());
+        }
     }
 
     /** What one node gives to be kept as a file; it must give it. */

@@ -80,6 +80,7 @@ class SimCommandIT {
 
     @Test
     @Tag("long")
+    @Tag("thorough")
     void aShortRunFromRecordedClassesIsTheOneWithoutThem() throws Exception {
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v flock").start().waitFor() == 0, "needs flock");
         LocalCluster.Ran prepared = launched("prepare", "sim");
@@ -146,7 +147,11 @@ class SimCommandIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
         Process process = builder.start();
-        assertThat(process.waitFor(15, TimeUnit.MINUTES)).isTrue();
+        if (!process.waitFor(1, TimeUnit.HOURS)) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+            throw new IOException(command + " did not end: " + Files.readString(out) + Files.readString(err));
+        }
         return new LocalCluster.Ran(process.exitValue(), Files.readString(out), Files.readString(err));
     }
 }

@@ -144,7 +144,7 @@ class SimulatorJarIT {
         Process process = builder.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
-        boolean ended = process.waitFor(5, TimeUnit.MINUTES);
+        boolean ended = process.waitFor(15, TimeUnit.MINUTES);
         if (!ended) process.destroyForcibly();
         String said = Files.readString(output);
         assertThat(ended && process.exitValue() == 0)

@@ -10,7 +10,7 @@ class HeartbeatDelaysTest {
 
     private static final long SECOND = 1_000;
 
-    private final HeartbeatDelays delays = new HeartbeatDelays();
+    private final HeartbeatDelays delays = new HeartbeatDelays(20 * SECOND);
     private final List<HeartbeatDelays.Peer> peers = new ArrayList<>();
 
     private void hear(int count, long from, long until, long every) {
@@ -44,6 +44,31 @@ class HeartbeatDelaysTest {
         delays.heartbeat(peers.getFirst(), 50 * SECOND);
 
         assertThat(delays.patience(50 * SECOND)).isEqualTo(3 * SECOND);
+    }
+
+    @Test
+    void peersThatGreetEachOtherOnASlowMachineMayBeSilentBeforeAnyPauseWasSeen() {
+        hear(3, 0, 4 * SECOND, SECOND);
+
+        assertThat(delays.mayBeSlow(peers.getFirst(), 24 * SECOND)).isTrue();
+        assertThat(delays.mayBeSlow(peers.getFirst(), 25 * SECOND)).isFalse();
+    }
+
+    @Test
+    void aPeerThatWasHeardSteadilyForHalfAMinuteIsNewNoMore() {
+        hear(3, 0, 30 * SECOND, SECOND);
+        HeartbeatDelays.Peer newcomer = delays.first(30 * SECOND);
+
+        assertThat(delays.mayBeSlow(peers.getFirst(), 36 * SECOND)).isFalse();
+        assertThat(delays.mayBeSlow(newcomer, 36 * SECOND)).isTrue();
+    }
+
+    @Test
+    void peersThatWereHeardOnceDoNotMakeASlowFleetSeemFast() {
+        hear(2, 0, 60 * SECOND, 10 * SECOND);
+        for (int i = 0; i < 3; i++) delays.first(60 * SECOND);
+
+        assertThat(delays.patience(61 * SECOND)).isEqualTo(30 * SECOND);
     }
 
     @Test

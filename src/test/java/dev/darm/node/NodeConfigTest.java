@@ -180,8 +180,15 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 10.0.0.1, 60, 4", "20, 10.0.0.1, 300, 80", "20, 10.0.0.2, 300, 4", "9000, 10.0.0.1, 375, 100"})
-    void aSlowMachineWaitsLongerToJoinAndForNodesOfItsOwn(int reading, String other, int join, int pause)
+    @CsvSource({
+        "0, 10.0.0.1, 60, 0, 4",
+        "2, 10.0.0.2, 60, 10, 4",
+        "9, 10.0.0.1, 135, 45, 4",
+        "20, 10.0.0.1, 300, 100, 80",
+        "20, 10.0.0.2, 300, 100, 4",
+        "9000, 10.0.0.1, 375, 125, 100"
+    })
+    void aSlowMachineWaitsLongerToJoinAndForNodesOfItsOwn(int reading, String other, int join, int early, int pause)
             throws IOException {
         NodeConfig config = load("""
                 darm.node.name = a
@@ -195,6 +202,8 @@ class NodeConfigTest {
 
         assertThat(all.getDuration("akka.cluster.shutdown-after-unsuccessful-join-seed-nodes"))
                 .hasSeconds(join);
+        assertThat(all.getDuration("akka.cluster.failure-detector.acceptable-early-pause"))
+                .hasSeconds(early);
         assertThat(all.getDuration("akka.cluster.failure-detector.acceptable-heartbeat-pause"))
                 .hasSeconds(pause);
     }
