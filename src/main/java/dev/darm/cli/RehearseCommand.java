@@ -18,13 +18,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * A node's life in short, in a folder of its own that is gone afterwards: start, learn, answer from memory, stop. The
+ * The life of two nodes in short, in a folder of their own that is gone afterwards: start, meet, learn, answer from memory, stop. The
  * launcher runs it once a build with {@code -XX:AOTCacheOutput}, so that the JVM of every later node finds the classes
  * that it needs loaded and linked (JEP 514): a node is ready in half the time.
  */
@@ -73,7 +74,7 @@ final class RehearseCommand implements Callable<Integer> {
         Deployment deployment = deployment(folder);
         Preparation.of(deployment);
         NodeConfig config = deployment.nodes().get(0);
-        DarmNode node = DarmNode.start(config);
+        List<DarmNode> nodes = deployment.nodes().stream().map(DarmNode::start).toList();
         String address = deployment.addresses().get(0);
         NodeApi api = new NodeApi(
                 List.of(address),
@@ -86,7 +87,7 @@ final class RehearseCommand implements Callable<Integer> {
         for (int i = 0; i < RECALLS; i++) recall(api, i % 2 == 0 ? "What did Amelia Thornton make?" : QUESTION);
         api.get("/darm/status", PATIENCE);
         // not /metrics: every start would load what only nodes that Prometheus watches need
-        node.stop().toCompletableFuture().join();
+        CompletableFuture.allOf(nodes.stream().map(node -> node.stop().toCompletableFuture()).toArray(CompletableFuture[]::new)).join();
     }
 
     private static void recall(NodeApi api, String text) {
@@ -102,20 +103,26 @@ final class RehearseCommand implements Callable<Integer> {
     }
 
     private static Deployment deployment(Path folder) throws IOException {
-        try (ServerSocket one = open();
-                ServerSocket other = open()) {
-            Files.writeString(
-                    folder.resolve("rehearsal.conf"), """
+        try (ServerSocket first = open();
+                ServerSocket firstHttp = open();
+                ServerSocket second = open();
+                ServerSocket secondHttp = open()) {
+            for (String name : List.of("first", "second"))
+                Files.writeString(folder.resolve(name + ".conf"), """
                         darm {
                           cluster { name = rehearsal, nodes = [
-                            { name = rehearsal, host = "127.0.0.1", port = %d, http-port = %d }
+                            { name = first, host = "127.0.0.1", port = %d, http-port = %d }
+                            { name = second, host = "127.0.0.1", port = %d, http-port = %d }
                           ] }
-                          node.name = rehearsal
+                          node.name = %s
+                          data-folder = "data/"${darm.node.name}
+                          keys-folder = "data/keys"
+                          genesis-file = "data/genesis.json"
                           # where nothing answers: the encoder of this machine has other work
                           encoding.sentences.url = "http://127.0.0.1:1"
                           consolidation { min-age = 0 s, nominate-every = 100 ms }
                         }
-                        """.formatted(one.getLocalPort(), other.getLocalPort()));
+                        """.formatted(first.getLocalPort(), firstHttp.getLocalPort(), second.getLocalPort(), secondHttp.getLocalPort(), name));
         }
         return Deployment.load(folder);
     }
