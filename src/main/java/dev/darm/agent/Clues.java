@@ -249,6 +249,7 @@ final class Clues {
                 || hasAnotherSign(place)
                 || hasAnotherNumber(place)
                 || Superlative.isAnyRow(question.text(), text)
+                || ExcludedRow.is(question.text(), text)
                 || EmptyCell.isAskedFor(question, candidate, candidates);
     }
 

@@ -155,7 +155,8 @@ final class NewerAnswers {
                 && !Revision.isOnAnotherThing(question, old, later)
                 && !Fit.of(question).tellsOnlyOfTheRole(text)
                 && !SignedNames.differ(text, old.claim().text())
-                && !OpenTasks.passesForDone(question, text, later.heading());
+                && !OpenTasks.passesForDone(question, text, later.heading())
+                && !OpenTasks.passesForARole(question, text, later.heading());
     }
 
     /**

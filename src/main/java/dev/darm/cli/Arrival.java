@@ -72,8 +72,7 @@ record Arrival(String node, Stage stage, long height, String note) {
             case CATCHING_UP ->
                 height < highest
                         ? "%s is catching up with the chain, at height %d of %d".formatted(node, height, highest)
-                        : "%s has all blocks that are known so far%s"
-                                .formatted(node, note.isEmpty() ? "" : " (" + note + ")");
+                        : node + " has joined, and is not ready yet" + (note.isEmpty() ? "" : " (" + note + ")");
             default -> node + " is " + stage.words;
         };
     }

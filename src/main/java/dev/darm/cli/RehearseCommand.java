@@ -87,7 +87,10 @@ final class RehearseCommand implements Callable<Integer> {
         for (int i = 0; i < RECALLS; i++) recall(api, i % 2 == 0 ? "What did Amelia Thornton make?" : QUESTION);
         api.get("/darm/status", PATIENCE);
         // not /metrics: every start would load what only nodes that Prometheus watches need
-        CompletableFuture.allOf(nodes.stream().map(node -> node.stop().toCompletableFuture()).toArray(CompletableFuture[]::new)).join();
+        CompletableFuture.allOf(nodes.stream()
+                        .map(node -> node.stop().toCompletableFuture())
+                        .toArray(CompletableFuture[]::new))
+                .join();
     }
 
     private static void recall(NodeApi api, String text) {
@@ -122,7 +125,12 @@ final class RehearseCommand implements Callable<Integer> {
                           encoding.sentences.url = "http://127.0.0.1:1"
                           consolidation { min-age = 0 s, nominate-every = 100 ms }
                         }
-                        """.formatted(first.getLocalPort(), firstHttp.getLocalPort(), second.getLocalPort(), secondHttp.getLocalPort(), name));
+                        """.formatted(
+                                first.getLocalPort(),
+                                firstHttp.getLocalPort(),
+                                second.getLocalPort(),
+                                secondHttp.getLocalPort(),
+                                name));
         }
         return Deployment.load(folder);
     }

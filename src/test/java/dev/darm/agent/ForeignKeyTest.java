@@ -137,6 +137,18 @@ class ForeignKeyTest {
         assertThat(agent.ask(question).text()).contains(right);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Which part lies on the same shelf as the felt pad? | Felt pad
+        Which boat besides Tern has a berth? | Tern
+        Which skipper has the same licence as Okke Feddersen? | Okke Feddersen
+        """)
+    void theRowThatIsNamedToAskForAnotherIsNoAnswer(String question, String named) throws IOException {
+        Answer answer = agent.ask(question);
+
+        assertThat(answer.abstained() ? "" : answer.text()).doesNotContain(named);
+    }
+
     @Test
     void theWayBackGivesAllRowsThatHaveTheKey() throws IOException {
         Answer answer = agent.ask("Which parts does Holzkontor Nord supply?");

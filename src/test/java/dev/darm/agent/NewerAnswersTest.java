@@ -124,6 +124,22 @@ class NewerAnswersTest {
         assertThat(answer.before().orElseThrow().text()).contains(before);
     }
 
+    @Test
+    void aLaterTaskOfSomebodyLeavesNoDoubtOnWhoHasARole() throws IOException {
+        try (AgentWithNotes club = new AgentWithNotes(Optional.of(sentences))) {
+            club.learn(
+                    "2025-03-06.md",
+                    "# Board\n\n## Workshop redesign\n\n- Project lead: Ottilie Brandt\n- Note taker: Bram Visser\n");
+            club.learn(
+                    "2025-08-07.md",
+                    "# Board\n\n## Workshop rebuild\n\n### Action items\n\n- Ottilie \u2014 produce a mock-up of the rebuilt workshop and share with Bram.\n");
+
+            assertThat(club.ask("Who is the project lead of the workshop redesign?")
+                            .text())
+                    .contains("Ottilie");
+        }
+    }
+
     /** The question has the form of one for a definition. */
     @Test
     void aLaterListOfTheRolesDoesNotOutdateWhoHasOne() throws IOException {

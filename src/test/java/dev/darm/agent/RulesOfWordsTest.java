@@ -127,6 +127,12 @@ class RulesOfWordsTest {
                     What is Joe's phone number?           | Name: Joe; Call Sign: K1JP              | 0.95 | false
                     What is Joe's phone number?           | Joe is at 555 0142 by day.              | 0.95 | true
                     What is the email address of Joe?     | Name: Joe; Call Sign: K1JP              | 0.95 | false
+                    What are the opening hours of the cafe? | name: Elm Park; cafe: 1; lat: 53.4461 | 0.95 | false
+                    What are the opening hours of the cafe? | name: Elm Park; cafe: 9-17            | 0.95 | true
+                    What are the opening hours of the cafe? | The cafe serves from 8:30 on.         | 0.95 | true
+                    What are the opening hours of the cafe? | The cafe is closed for good.          | 0.95 | true
+                    What is the website of the cafe?      | name: Elm Park; cafe: 1; lat: 53.4461   | 0.95 | false
+                    What is the website of the cafe?      | The cafe is at elm.example.org now.     | 0.95 | true
                     What is the IP of basalt?             | basalt gets its own by DHCP.            | 0.95 | true
                     Where do the keys go?                 | Return the keys to __________ at night. | 0.95 | false
                     Where is the oil?                     | **Where the oil stands**                | 0.95 | false

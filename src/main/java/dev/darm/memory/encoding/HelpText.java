@@ -28,9 +28,9 @@ final class HelpText {
     private static final int LONGEST_LINE = 300;
     private static final int FEWEST = 2;
 
-    /** The names, and behind a gap the explanation, which may be written as a comment; the mode of a file is none. */
+    /** The names, and behind a gap the explanation, which may be written as a comment or behind a colon or a dash; the mode of a file is none. */
     private static final Pattern OPTION = Pattern.compile(
-            "(?!-[rwxsStT-]{9})(--?[\\w?\\[]\\S*+(?:,\\s++-\\S++| \\S++){0,6})(?:\\s{2,}+(?:#\\s*+)?(\\S.*))?");
+            "(?!-[rwxsStT-]{9})(--?[\\w?\\[]\\S*+(?:,\\s++-\\S++| \\S++){0,6})(?:\\s{2,}+(?:#\\s*+|[:-] ++)?(\\S.*))?");
 
     private static final Pattern WORDS = Pattern.compile("\\p{L}{2}[,:]? \\(?\\p{L}");
 

@@ -87,6 +87,7 @@ final class MarkdownLines {
         int lastEnd = source.size() - 1;
         while (lastEnd >= 0 && !hasOneMark(source.get(lastEnd))) lastEnd--;
         boolean hidden = false;
+        BitSet inItems = ItemQuotes.of(source);
         for (String written : Fences.plain(source)) {
             boolean turns = fence.isEmpty()
                     && hasOneMark(written)
@@ -111,7 +112,7 @@ final class MarkdownLines {
                     if (mark.get().indented()) inset++;
                     line = said(line, mark.get().title(), "");
                 }
-                line = BlockMarks.unquoted(line);
+                line = inItems.get(lines.size()) ? ItemQuotes.unquoted(line) : BlockMarks.unquoted(line);
                 boolean quoted = line.length() < raw.length() || quotedCode.get(lines.size());
                 Optional<NoteMarks.CallOut> callOut = quoted ? NoteMarks.callOut(line) : Optional.empty();
                 if (callOut.isPresent()) {

@@ -116,8 +116,8 @@ final class PlainPassages {
     static List<Passage> of(String uri, List<String> lines) {
         return new PlainPassages(
                         uri,
-                        ReleaseNotes.headed(Statutes.headed(
-                                        OptionEntries.withoutMarks(InterruptedSentences.withAddresses(lines))))
+                        ReleaseNotes.headed(Statutes.headed(OptionEntries.withoutMarks(
+                                        InterruptedSentences.withAddresses(OneSidedHeadings.headed(lines)))))
                                 .stream()
                                 .map(NoteMarks::box)
                                 .toList(),

@@ -2,6 +2,8 @@ package dev.darm.memory.recall;
 
 import dev.darm.memory.encoding.Language;
 import dev.darm.memory.encoding.Literals;
+import dev.darm.memory.encoding.Terms;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -49,7 +51,18 @@ public final class OpenTasks {
     private static final Pattern REPORTS = Pattern.compile(
             "(?i)\\b(?:was|were|has|have|had|did|done|sent|paid|bought|wrote|made|(?<!\\b(?:the|an?|be) )\\p{L}+[^e\\W]ed)\\b");
 
+    private static final Pattern WHO_HAS_THE_ROLE =
+            Pattern.compile("(?i)\\s*+who(?: is|['\u2019]s) (?:the|our|my) (.{1,60}?)(?: (?:of|for|at|in|on) |\\W*+$)");
+
     private OpenTasks() {}
+
+    /** Whether {@code question} asks who has a role, and {@code claim}, below {@code heading}, gives somebody a task without a word of that role. */
+    public static boolean passesForARole(Question question, String claim, String heading) {
+        Matcher role = WHO_HAS_THE_ROLE.matcher(question.text());
+        return role.lookingAt()
+                && isTask(claim, heading)
+                && Collections.disjoint(Terms.informative(role.group(1)), Terms.informative(claim));
+    }
 
     /** Whether {@code question} asks if something was done, and {@code claim}, below {@code heading}, only says that it is to be done. */
     public static boolean passesForDone(Question question, String claim, String heading) {

@@ -27,6 +27,57 @@ class OutlinesAndSectionsTest {
     }
 
     @Test
+    void marksOnTheLeftAloneHeadPlainText() {
+        assertThat(ReadClaims.placed("rules.txt", """
+                        = Money
+                        === Receipts
+                        All receipts are kept for ten years.
+                        === Travel
+                        The club pays for tickets of the second class.
+                        """))
+                .containsExactly(
+                        "3 [rules \u203A Money \u203A Receipts] All receipts are kept for ten years.",
+                        "5 [rules \u203A Money \u203A Travel] The club pays for tickets of the second class.");
+    }
+
+    @Test
+    void theResultOfASumIsNoHeading() {
+        assertThat(ReadClaims.placed("sums.txt", "Rent + Power\n= Fixed costs\n\nThe rent is due in March.\n"))
+                .contains("4 [sums] The rent is due in March.");
+    }
+
+    @Test
+    void anItemGoesOnBehindAQuote() {
+        assertThat(ReadClaims.texts("a.md", """
+                        # Board
+
+                        2) Budget
+
+                           > The board has approved it.
+
+                            Item | In | Out
+                            -- | -- | --
+                            rent | 0 | 300
+                        """))
+                .containsExactly("The board has approved it.", "Board / Budget: Item: rent; In: 0; Out: 300");
+    }
+
+    @Test
+    void aQuoteWithinAnItemHasNoMarkHoweverFarInItStands() {
+        assertThat(ReadClaims.texts("a.md", "1.  Open the lid.\n\n    > The lid is heavy.\n"))
+                .containsExactly("Open the lid.", "The lid is heavy.");
+    }
+
+    @Test
+    void aColonBetweenAnOptionAndItsWordsIsSaidOnce() {
+        assertThat(
+                        ReadClaims.texts(
+                                "a.md",
+                                "```\n  -r <minutes>   : Run for so many minutes.\n  -v             : Say what is done.\n```\n"))
+                .contains("-r <minutes>: Run for so many minutes.");
+    }
+
+    @Test
     void soItDoesBelowAHeading() {
         assertThat(ReadClaims.texts("shed.md", "# Shed\n\n- Spade\n- Saw\n  - Fretsaw\n  - Hacksaw\n- Hoe\n"))
                 .containsExactly("Shed: Spade; Saw (Fretsaw, Hacksaw); Hoe", "Shed / Saw: Fretsaw; Hacksaw");
