@@ -502,6 +502,7 @@ paths:
                 session: {type: string, maxLength: 64}
                 time: {type: string, format: date-time, description: "when an agent with a key signed it, to the second"}
                 signature: {type: string, description: "its public key and its signature, as `./darm mcp --key` makes them; only with time"}
+                said: {type: string, format: date-time, description: "when another memory was told it, for imports; only with the node's own token. A time to come counts as now"}
             example: {agent: alice, text: The gateway listens on port 8558.}
       responses:
         "200": {description: what became of it, content: {application/json: {schema: {$ref: "#/components/schemas/Remembered"}}}}

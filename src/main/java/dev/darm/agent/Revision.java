@@ -150,6 +150,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         Stream<Candidate> document = answers.stream()
                 .filter(one -> !one.told() && one.standing() != Standing.QUARANTINED)
                 .filter(one -> fit.kind(one) != Kinds.Finding.MISSING && !isOnOtherNumbers(question, one))
+                .filter(one -> !opensWithAnotherName(question, latest, one))
                 .filter(one -> {
                     long shared = question.terms().stream()
                             .filter(one.terms()::contains)
@@ -162,6 +163,20 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 older,
                 Stream.concat(document, also.stream()).limit(MOST_BESIDE).toList(),
                 otherwise);
+    }
+
+    /** Whether {@code other} is {@code answer} with another name in the place of the one that is asked about: "Siskin listens on port 9100" beside "Quill listens on port 7001". */
+    private static boolean opensWithAnotherName(Question question, Candidate answer, Candidate other) {
+        String[] own = answer.claim().text().split(" ", 3);
+        String[] its = other.claim().text().split(" ", 3);
+        return own.length == 3
+                && its.length == 3
+                && own[1].equals(its[1])
+                && question.text().indexOf(" " + own[0]) > 0
+                && !Fit.opensWithPronoun(its[0])
+                && Terms.informative(own[0]).stream()
+                        .anyMatch(term ->
+                                !other.terms().contains(term) && !title(other).contains(term));
     }
 
     /**

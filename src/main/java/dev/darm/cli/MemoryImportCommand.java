@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Feeds what still held in a file of `./darm memory export`. The heads vote on it like on anything else: no file is believed.",
             "Each document comes under " + ExportedMemory.FOLDER
-                    + ", the name of the file and its old name, in the place of one that was imported so before. What agents told is told again in their names, unsigned and with the date of today, unless"
+                    + ", the name of the file and its old name, in the place of one that was imported so before. What agents told is told again in their names, unsigned and with their dates, unless"
                     + " memory has it from them already. Interrupted, run it again.",
             "It also takes the file of the reference memory server of the Model Context Protocol: its entities and relations become words of --agent, and `read_graph` shows them."
         },
@@ -113,14 +113,14 @@ final class MemoryImportCommand implements Callable<Integer> {
             for (List<String> ids : memory.claims()) passOverOutdated(api, memory, ids);
         }
         SortedMap<String, List<String>> documents = memory.documents(String.valueOf(file.getFileName()));
+        List<ExportedMemory.Word> words = memory.words();
         int told = 0;
-        try (Progress progress =
-                Progress.of("Import", documents.size() + memory.words().size() + graph.size(), errors)) {
+        try (Progress progress = Progress.of("Import", documents.size() + words.size() + graph.size(), errors)) {
             for (Map.Entry<String, List<String>> document : documents.entrySet()) {
                 feed(api, document.getKey(), document.getValue());
                 progress.step(1);
             }
-            for (ExportedMemory.Word word : memory.words()) {
+            for (ExportedMemory.Word word : words) {
                 if (tell(api, word)) told++;
                 progress.step(1);
             }
@@ -231,17 +231,21 @@ final class MemoryImportCommand implements Callable<Integer> {
                 : word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
         if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;
         else if (state != ExportedMemory.State.NEW) held++;
-        return state == ExportedMemory.State.NEW && tell(api, word.body(), word.id() + " of " + word.agent());
+        // what is brought back holds from now on
+        ObjectNode body = bringsBack(known) ? word.body() : word.datedBody();
+        return state == ExportedMemory.State.NEW && tell(api, body, word.id() + " of " + word.agent());
     }
 
     /** @param what names it in an error */
     private boolean tell(NodeApi api, ObjectNode body, String what) throws InterruptedException {
-        // a file does not tell what was said first: two ports of one thing are no correction
+        // all of it held side by side: two ports of one thing are no correction
         ObjectNode request = NodeApi.JSON.createObjectNode().put("corrects", false);
         request.putArray("words").add(body);
         while (true) {
             NodeApi.Reply reply = api.call("POST", "/darm/words", request.toString(), "application/json", PATIENCE);
             if (reply.status() < 300) return true;
+            // with an agent's token its words are of today
+            if (reply.status() == 403 && body.remove("said") != null) continue;
             if (reply.status() == 401 || reply.status() == 403) throw NodeApi.refusal(reply);
             if (reply.status() != TOO_MUCH) {
                 refused.add(what + ": " + NodeApi.refusal(reply).getMessage());

@@ -77,6 +77,19 @@ class WordsAgainstWordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"Services, false", "Quill, true"})
+    void aDocumentThatSaysTheSameOfAnotherNameIsNotShownUnlessItIsOnThatOne(String title, boolean shown)
+            throws IOException {
+        agent.learn("a.md", "# " + title + "\n\nSiskin listens on port 9100.");
+        tell("alice", "Quill listens on port 7001.");
+
+        Answer answer = agent.ask("On which port does Quill listen?");
+
+        assertThat(answer.toString()).contains("7001");
+        assertThat(answer.toString().contains("Siskin")).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aDocumentGoesBeforeAWordThatDiffersInSeveralPlaces(boolean corrected) throws IOException {
         agent.close();

@@ -183,6 +183,32 @@ class MemoryCommandsIT {
     }
 
     @Test
+    void importedWordsKeepTheirDatesSoTheLatestAnswers() throws Exception {
+        StringBuilder lines = new StringBuilder();
+        for (String word : List.of(
+                "2026-03-01T10:00:00Z Bumped Marten to Java 21.",
+                "2026-05-01T10:00:00Z Bumped Marten to Java 25.",
+                "2026-01-01T10:00:00Z Marten runs on Java 17.")) {
+            String[] told = word.split(" ", 2);
+            lines.append("""
+                {"id": "%s", "text": "%s", "standing": "HELD", "sources": [{"uri": "agent:ann/-/-/%s-ab", "line": 1, "heading": "%s"}]}
+                """.formatted(Claim.of(told[1]).id().hex(), told[1], told[0].substring(0, 10), told[0]));
+        }
+
+        ok(cluster.tell(
+                "memory",
+                "import",
+                Files.writeString(temp.resolve("marten.jsonl"), lines).toString()));
+
+        awaitHeld("2026-01-01T10:00:00Z", "2026-03-01T10:00:00Z", "2026-05-01T10:00:00Z");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.ask(0, "Which Java does Marten run on?")
+                                .path("text")
+                                .asText())
+                        .contains("Java 25"));
+    }
+
+    @Test
     void anOldExportDoesNotBringBackWhatItsDocumentSaysNoMore() throws Exception {
         Path note = Files.writeString(temp.resolve("dam.md"), "The Hask dam is 52 metres high.\n");
         ok(cluster.tell("ingest", note.toString()));

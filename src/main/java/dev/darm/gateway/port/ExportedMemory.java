@@ -4,18 +4,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.memory.claim.AgentSource;
+import dev.darm.memory.claim.Headings;
 import dev.darm.memory.claim.WordSignature;
 import dev.darm.memory.encoding.PlacedSentences;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +46,24 @@ public final class ExportedMemory {
 
     /** Something that an agent told; {@code id} is that of its claim, and {@code source} the one of the entry's that it goes back to. */
     public record Word(String id, String agent, String project, JsonNode entry, JsonNode source) {
+
+        /** When it was told; empty where the export does not say. */
+        Optional<Instant> said() {
+            if (AgentSource.of(source.path("uri").asText()).isEmpty()) return Optional.empty();
+            List<String> headings = Headings.split(source.path("heading").asText(""));
+            try {
+                return headings.isEmpty() ? Optional.empty() : Optional.of(Instant.parse(headings.getLast()));
+            } catch (DateTimeParseException _) {
+                return Optional.empty();
+            }
+        }
+
+        /** As {@link #body}, with the time at which it was told: by that memory knows which of two words is the later. Only for the node's own token. */
+        public ObjectNode datedBody() {
+            ObjectNode body = body();
+            said().ifPresent(time -> body.put("said", time.toString()));
+            return body;
+        }
 
         /** As {@link WordBody} reads it. */
         public ObjectNode body() {
@@ -107,6 +130,9 @@ public final class ExportedMemory {
         /** It was taken back or corrected there; told again, it would take the place of its correction. */
         WITHDRAWN
     }
+
+    private static final Comparator<Word> AS_SAID =
+            Comparator.comparing(word -> word.said().orElse(Instant.MIN));
 
     private record Fact(String id, int line, String json) {}
 
@@ -183,9 +209,12 @@ public final class ExportedMemory {
         return uri.replaceFirst("^/+", "").replace('#', '~');
     }
 
-    /** The oldest first. */
+    /** The oldest first. What an agent told more than once for a project is there once, as it told it last. */
     public List<Word> words() {
-        return words.reversed();
+        Map<List<String>, Word> latest = new LinkedHashMap<>();
+        for (Word word : words.reversed())
+            latest.merge(List.of(word.id, word.agent, word.project), word, BinaryOperator.maxBy(AS_SAID));
+        return latest.values().stream().sorted(AS_SAID).toList();
     }
 
     /** The number of entries that no longer held when they were exported. */
@@ -210,7 +239,6 @@ public final class ExportedMemory {
 
     private void take(JsonNode entry) {
         if (importer.isPresent()) {
-            Set<String> projects = new HashSet<>();
             Optional<String> user = AgentSource.user(importer.get());
             for (JsonNode source : entry.path("sources")) {
                 Optional<String> toldFor =
@@ -222,8 +250,7 @@ public final class ExportedMemory {
                 String project = AgentSource.of(source.path("uri").asText())
                         .map(AgentSource::project)
                         .orElse(AgentSource.NONE);
-                if (projects.add(project))
-                    words.add(new Word(entry.path("id").asText(), importer.get(), project, entry, source));
+                words.add(new Word(entry.path("id").asText(), importer.get(), project, entry, source));
             }
             return;
         }

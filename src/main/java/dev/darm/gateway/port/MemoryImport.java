@@ -31,7 +31,7 @@ public final class MemoryImport {
     public record ImportedView(int documents, int words, int passedOver, List<String> refused) {}
 
     private final GatewayPort port;
-    private final Function<ObjectNode, CompletionStage<?>> remember;
+    private final Function<ExportedMemory.Word, CompletionStage<?>> remember;
 
     /** One step at a time writes these. */
     private final List<String> refused = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class MemoryImport {
     private int told;
     private int withdrawn;
 
-    private MemoryImport(GatewayPort port, Function<ObjectNode, CompletionStage<?>> remember) {
+    private MemoryImport(GatewayPort port, Function<ExportedMemory.Word, CompletionStage<?>> remember) {
         this.remember = remember;
         this.port = port;
     }
@@ -65,7 +65,8 @@ public final class MemoryImport {
         for (int at = 0; at < body.path("entries").size(); at++)
             if (!memory.add(body.path("entries").get(at)))
                 throw Refusal.badRequest("bad-entry", "entry " + (at + 1) + " is none", ExportedMemory.EXPECTED);
-        MemoryImport work = new MemoryImport(port, remember);
+        MemoryImport work = new MemoryImport(
+                port, word -> remember.apply(caller.agent().isEmpty() ? word.datedBody() : word.body()));
         if (memory.ofOtherUsers() > 0)
             work.refused.add(
                     "words that were told for other users (%d); an agent of their user can import them, and so can `./darm memory import`"
@@ -118,7 +119,7 @@ public final class MemoryImport {
                                 entry.standing(), entry.sources().stream().map(GatewayPort.SourceView::uri)))
                         .orElse(State.NEW))
                 .thenCompose(state -> state == State.NEW
-                        ? remember.apply(word.body()).thenApply(any -> state)
+                        ? remember.apply(word).thenApply(any -> state)
                         : CompletableFuture.completedStage(state))
                 .handle((state, failure) -> {
                     if (state == State.NEW) told++;

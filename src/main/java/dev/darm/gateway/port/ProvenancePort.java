@@ -150,6 +150,7 @@ public interface ProvenancePort {
      * @param kind of thing that it is about: a person, a project; empty likewise
      * @param relation in which it stands to the thing that {@code text} names; empty for a text
      * @param signed by the agent; empty when it has no key
+     * @param said when it was told to another memory, from which it is imported; empty for what is told now
      */
     record Word(
             String agent,
@@ -159,7 +160,22 @@ public interface ProvenancePort {
             Optional<String> kind,
             Optional<String> relation,
             String text,
-            Optional<Signed> signed) {}
+            Optional<Signed> signed,
+            Optional<Instant> said) {
+
+        /** One that is told now. */
+        public Word(
+                String agent,
+                Optional<String> project,
+                Optional<String> session,
+                Optional<String> about,
+                Optional<String> kind,
+                Optional<String> relation,
+                String text,
+                Optional<Signed> signed) {
+            this(agent, project, session, about, kind, relation, text, signed, Optional.empty());
+        }
+    }
 
     /** An agent's signature under its word, as it stood at {@code time}. */
     record Signed(Instant time, WordSignature signature) {}

@@ -15,14 +15,14 @@ public final class WordBody {
 
     public static final String EXPECTED =
             "{\"text\": \"…\"}, and with it \"agent\", \"project\", \"session\", \"about\" (what the text is about), \"kind\" (what that is),"
-                    + " \"relation\" (in which it stands to what the text names), and \"time\" and \"signature\" of an agent that signs";
+                    + " \"relation\" (in which it stands to what the text names), \"time\" and \"signature\" of an agent that signs, and with the node's own token \"said\" (when another memory was told it)";
 
     /** Characters of the longest word; a longer text is a document. */
     public static final int LONGEST_WORD = 16_000;
 
     static final int LONGEST_ABOUT = 200;
     private static final List<String> FIELDS =
-            List.of("agent", "project", "session", "about", "kind", "relation", "text", "time", "signature");
+            List.of("agent", "project", "session", "about", "kind", "relation", "text", "time", "signature", "said");
 
     private WordBody() {}
 
@@ -51,7 +51,29 @@ public final class WordBody {
                 words(object, "kind"),
                 relation,
                 text,
-                signed(object));
+                signed(object),
+                said(object, caller));
+    }
+
+    /** Of two agents that disagree the earlier is heard first, so none may choose its own date. */
+    private static Optional<Instant> said(ObjectNode object, Caller caller) {
+        Optional<String> said = given(object, "said");
+        if (said.isPresent() && caller.agent().isPresent())
+            throw new Refusal(
+                    403, "not-dated", "an agent cannot date its own word", "no 'said', or the node's own token");
+        return said.map(time -> time("said", time));
+    }
+
+    private static Instant time(String field, String text) {
+        try {
+            Instant time = Instant.parse(text);
+            // a year of other than four digits would break the address of the word
+            if (!time.isBefore(Instant.EPOCH) && Character.isDigit(text.charAt(0))) return time;
+        } catch (DateTimeParseException _) {
+            // refused below
+        }
+        throw Refusal.badRequest(
+                "bad-time", "'" + field + "' is '" + text + "'", "ISO 8601 in UTC: 2026-01-31T12:00:00Z");
     }
 
     /** The JSON that tells {@code word}, without a signature. */
@@ -77,18 +99,13 @@ public final class WordBody {
         if (time.isEmpty() && signature.isEmpty()) return Optional.empty();
         if (time.isEmpty() || signature.isEmpty())
             throw Refusal.badRequest("missing-field", "one of 'time' and 'signature' is given alone", EXPECTED);
-        try {
-            return Optional.of(new Signed(
-                    Instant.parse(time.get()),
-                    WordSignature.read(signature.get())
-                            .orElseThrow(() -> Refusal.badRequest(
-                                    "bad-signature",
-                                    "'signature' is no key with a signature",
-                                    "both, 96 bytes, in Base64 for addresses"))));
-        } catch (DateTimeParseException e) {
-            throw Refusal.badRequest(
-                    "bad-time", "'time' is '" + time.get() + "'", "ISO 8601 in UTC: 2026-01-31T12:00:00Z");
-        }
+        return Optional.of(new Signed(
+                time("time", time.get()),
+                WordSignature.read(signature.get())
+                        .orElseThrow(() -> Refusal.badRequest(
+                                "bad-signature",
+                                "'signature' is no key with a signature",
+                                "both, 96 bytes, in Base64 for addresses"))));
     }
 
     private static Optional<String> given(ObjectNode object, String field) {

@@ -116,8 +116,8 @@ final class WordViews {
         Instant patient = world.now().plus(WordSeconds.PATIENCE);
         return turns.take(word.agent(), () -> {
             Instant now = world.now();
-            // a signed word has its time already
-            Duration delay = word.signed().isPresent() || now.isAfter(patient)
+            // a signed word has its time already, and so has an imported one
+            Duration delay = word.signed().isPresent() || word.said().isPresent() || now.isAfter(patient)
                     ? Duration.ZERO
                     : seconds.delay(
                             word.agent(),
@@ -134,15 +134,17 @@ final class WordViews {
     }
 
     private CompletionStage<RememberedView> rememberNow(Word word, Predicate<String> beside) {
-        return placed(word, world.now(), 0, beside).thenCompose(told -> {
-            List<ExtractedClaim> claims = told.claims();
-            if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
-            // a thing of the graph has a name, and a search for each of thousands would slow an import much
-            if (word.about().isPresent()) return remember(word, told, claims, beside);
-            return heardBefore(claims)
-                    .thenCompose(heard -> remember(word, told, claims, beside)
-                            .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
-        });
+        Instant now = world.now();
+        return placed(word, word.said().filter(now::isAfter).orElse(now), 0, beside)
+                .thenCompose(told -> {
+                    List<ExtractedClaim> claims = told.claims();
+                    if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
+                    // a thing of the graph has a name, and a search for each of thousands would slow an import much
+                    if (word.about().isPresent()) return remember(word, told, claims, beside);
+                    return heardBefore(claims)
+                            .thenCompose(heard -> remember(word, told, claims, beside)
+                                    .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
+                });
     }
 
     /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */

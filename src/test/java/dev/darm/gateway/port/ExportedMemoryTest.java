@@ -1,6 +1,7 @@
 package dev.darm.gateway.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -72,6 +73,53 @@ class ExportedMemoryTest {
 
         assertThat(new ExportedMemory.Word("id", "ina", "-", none, none).state(standing, Stream.of(uri)))
                 .isEqualTo(state);
+    }
+
+    private static ObjectNode entry(String id, String text, String... times) {
+        ObjectNode entry = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", id.repeat(64))
+                .put("text", text)
+                .put("standing", "HELD");
+        for (String time : times)
+            entry.withArray("sources")
+                    .addObject()
+                    .put("uri", "agent:ina/-/-/2026-01-01-" + time.hashCode())
+                    .put("heading", time);
+        return entry;
+    }
+
+    @Test
+    void wordsComeInTheOrderInWhichTheyWereLastTold() {
+        ExportedMemory memory = new ExportedMemory(Optional.empty());
+        memory.add(entry("a", "Ivo moved from Celle to Gotha.", "2026-01-01T10:00:02Z"));
+        memory.add(entry("b", "Ivo lives in Celle.", "2026-01-01T10:00:01Z", "2026-01-01T10:00:03Z"));
+
+        assertThat(memory.words())
+                .map(word -> word.datedBody().path("said").asText() + " "
+                        + word.body().path("text").asText())
+                .containsExactly(
+                        "2026-01-01T10:00:02Z Ivo moved from Celle to Gotha.",
+                        "2026-01-01T10:00:03Z Ivo lives in Celle.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ina, 2026-01-01T10:00:00Z, cannot date",
+        ", yesterday, 'said'",
+        ", +12026-01-01T10:00:00Z, 'said'",
+        ", 1969-01-01T10:00:00Z, 'said'"
+    })
+    void onlyTheOperatorDatesAWordAndOnlyByATime(String agent, String said, String why) {
+        ObjectNode body = JsonNodeFactory.instance
+                .objectNode()
+                .put("agent", "ina")
+                .put("text", "Ivo lives in Celle.")
+                .put("said", said);
+
+        assertThatThrownBy(() -> WordBody.read(body, new Caller(Optional.ofNullable(agent), EnumSet.of(Right.WRITE))))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining(why);
     }
 
     @ParameterizedTest
