@@ -125,6 +125,10 @@ final class RehearseCommand implements Callable<Integer> {
                           encoding.sentences.url = "http://127.0.0.1:1"
                           consolidation { min-age = 0 s, nominate-every = 100 ms }
                         }
+                        # a slow machine needs the record most
+                        akka.cluster.failure-detector.acceptable-heartbeat-pause = 3 m
+                        akka.cluster.shutdown-after-unsuccessful-join-seed-nodes = 10 m
+                        akka.remote.artery.advanced.handshake-timeout = 3 m
                         """.formatted(
                                 first.getLocalPort(),
                                 firstHttp.getLocalPort(),

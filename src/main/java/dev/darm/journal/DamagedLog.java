@@ -13,6 +13,7 @@ public final class DamagedLog extends IOException {
 
     private static final String VOTES = "votes";
     private static final String BRANCHES = "branches/";
+    private static final String LIBRARY = "library/";
 
     /** The folders of logs that a node sets aside by itself, so that nobody has anything to do. */
     private static final List<String> SET_ASIDE = List.of("swarm/", "dht/");
@@ -32,6 +33,9 @@ public final class DamagedLog extends IOException {
 
     private static String advice(String file) {
         if (SET_ASIDE.stream().anyMatch(file::startsWith)) return "";
+        if (file.startsWith(LIBRARY))
+            return " Nothing was changed. Move the folder `library` out of the data folder and start the node: it keeps its key, and the nodes that have the second copies"
+                    + " of its documents copy them anew. Those without one, as on a node that is alone, must be fed again.";
         if (file.startsWith(BRANCHES))
             return " Nothing was changed. Move the folder `branches` out of the data folder, and start the node only while all others run and are in reach,"
                     + " or it may contradict its own records: it fetches them, and keeps its key. Those that it had given to nobody are lost, and so are the proofs of its own.";

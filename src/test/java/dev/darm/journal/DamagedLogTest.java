@@ -13,6 +13,7 @@ class DamagedLogTest {
     @Test
     void onlyALogThatNoOtherNodeHasCostsAValidatorItsKey() {
         assertThat(in("branches/open")).hasMessageContainingAll("keeps its key", "only while all others run");
+        assertThat(in("library")).hasMessageContainingAll("keeps its key", "must be fed again");
         assertThat(in("journal")).hasMessageContainingAll("only under a new key", "./darm validators join");
         assertThat(in("votes")).hasMessageContainingAll("only under a new key", "never be taken from an older copy");
     }
