@@ -502,13 +502,14 @@ paths:
                 session: {type: string, maxLength: 64}
                 time: {type: string, format: date-time, description: "when an agent with a key signed it, to the second"}
                 signature: {type: string, description: "its public key and its signature, as `./darm mcp --key` makes them; only with time"}
-                said: {type: string, format: date-time, description: "when another memory was told it, for imports; only with the node's own token. A time to come counts as now"}
+                said: {type: string, format: date-time, description: "when another memory was told it, for imports; only with the node's own token. Such a word corrects no other, and is refused where the same word of that session and day was forgotten since. A time to come counts as now"}
             example: {agent: alice, text: The gateway listens on port 8558.}
       responses:
         "200": {description: what became of it, content: {application/json: {schema: {$ref: "#/components/schemas/Remembered"}}}}
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
         "413": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
         "429": {$ref: "#/components/responses/Error"}
@@ -545,6 +546,7 @@ paths:
         "400": {$ref: "#/components/responses/Error"}
         "401": {$ref: "#/components/responses/Error"}
         "403": {$ref: "#/components/responses/Error"}
+        "409": {$ref: "#/components/responses/Error"}
         "413": {$ref: "#/components/responses/Error"}
         "415": {$ref: "#/components/responses/Error"}
         "429": {$ref: "#/components/responses/Error"}

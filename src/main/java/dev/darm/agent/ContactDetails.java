@@ -26,7 +26,7 @@ final class ContactDetails {
             new Detail(
                     "(?:opening|office|business) (?:hours|times)",
                     "(?<![\\d.])\\d{1,2}(?:[:.h]\\d\\d(?!\\d)| ?(?:[ap]\\.?m|h\\b|o'clock|(?:[-\u2013/]|to|till|until) ?\\d))"
-                            + "|open|clos|shut|hour|time|day|daily|week|dawn|dusk|sun(?:rise|set)|noon|night|morning|evening|appointment|clock|\\b(?:till|until)\\b"),
+                            + "|open|clos|shut|hour|time|day|daily|week|dawn|dusk|sun(?:rise|set)|noon|night|morning|evening|appointment|clock|\\b(?:till|until|mon|tue|wed|thu|fri|sat|sun|between|from)\\b|\\d{4}[-\u2013]\\d{4}|\\d\u2014\\d"),
             new Detail("ip(?: address)?", "\\d\\.\\d|[\\da-f]:[\\da-f:]|\\b(?:ip(?:v[46])?|dhcp|address)\\b"));
 
     private final List<Detail> wanted;

@@ -13,9 +13,11 @@ final class ExcludedRow {
     private static final Pattern EXCLUDING = Pattern.compile(
             "(?i)\\W*+(?:which |who |what (?!(?:is|are|was|were|does|do|did) )).{0,120}?\\b(?:same(?: \\S++){1,3}? as|besides|apart from|other than|except(?: for)?) (?:the )?(.{1,120})");
 
+    private static final Pattern OF_OTHERS = Pattern.compile("(?i)\\b(?:same|with|shares?|shared|others?)\\b");
+
     private ExcludedRow() {}
 
-    /** Whether {@code claim} is a row whose name {@code question} excludes, and does not itself tell what is the same. */
+    /** Whether {@code claim} is a row whose name {@code question} excludes by its last words, and does not itself tell of others. "Who besides Ada looks after billing?" may be on her row. */
     static boolean is(String question, String claim) {
         List<Row.Cell> cells = Row.of(claim).cells();
         if (cells.isEmpty()) return false;
@@ -26,10 +28,9 @@ final class ExcludedRow {
         List<String> name = Texts.lowerCaseWords(naming.value());
         List<String> excluded = Texts.lowerCaseWords(asked.group(1));
         return !name.isEmpty()
-                && excluded.size() >= name.size()
-                && excluded.subList(0, name.size()).equals(name)
+                && excluded.equals(name)
                 && cells.stream()
-                        .noneMatch(cell -> Texts.lowerCaseWords(cell.head() + " " + cell.value())
-                                .contains("same"));
+                        .noneMatch(cell -> OF_OTHERS.matcher(cell.head()).find()
+                                || cell.value().contains("same "));
     }
 }

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  */
 record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, List<Dissent> otherwise) {
 
+    /** Two names that begin with so many like letters may be one. Chosen. */
+    private static final int ALIAS_LETTERS = 4;
+
     /** A weekly class is not over when it was called off once. */
     private static final Pattern RECURS = Pattern.compile("\\b(?:\\p{L}+days|every|each|daily|weekly|monthly)\\b");
 
@@ -174,6 +177,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 && own[1].equals(its[1])
                 && question.text().indexOf(" " + own[0]) > 0
                 && !Fit.opensWithPronoun(its[0])
+                // "Postgres" for "PostgreSQL"
+                && !own[0].regionMatches(
+                        true, 0, its[0], 0, Math.min(ALIAS_LETTERS, Math.min(own[0].length(), its[0].length())))
                 && Terms.informative(own[0]).stream()
                         .anyMatch(term ->
                                 !other.terms().contains(term) && !title(other).contains(term));

@@ -61,6 +61,7 @@ final class MemoryImportCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     private static final Duration TOO_MUCH_PAUSE = Duration.ofSeconds(8);
     private static final int TOO_MUCH = 429;
+    private static final int FORGOTTEN = 409;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -143,7 +144,7 @@ final class MemoryImportCommand implements Callable<Integer> {
                 Plural.of(memory.passedOver(), "claim"));
         if (memory.givenUp() + withdrawn > 0)
             out.printf(
-                    "Left out %s that held in the file, and that this fleet has withdrawn or superseded since.%s%n",
+                    "Left out %s that held in the file, and that this fleet has withdrawn, superseded or forgotten since.%s%n",
                     Plural.of(memory.givenUp() + withdrawn, "claim"),
                     alsoWithdrawn ? "" : " --also-withdrawn brings back those that were withdrawn.");
         if (memory.known() > 0)
@@ -231,9 +232,7 @@ final class MemoryImportCommand implements Callable<Integer> {
                 : word.state(known.path("standing").asText(), known.path("sources").findValuesAsText("uri").stream());
         if (state == ExportedMemory.State.WITHDRAWN) withdrawn++;
         else if (state != ExportedMemory.State.NEW) held++;
-        // what is brought back holds from now on
-        ObjectNode body = bringsBack(known) ? word.body() : word.datedBody();
-        return state == ExportedMemory.State.NEW && tell(api, body, word.id() + " of " + word.agent());
+        return state == ExportedMemory.State.NEW && tell(api, word.datedBody(), word.id() + " of " + word.agent());
     }
 
     /** @param what names it in an error */
@@ -244,6 +243,10 @@ final class MemoryImportCommand implements Callable<Integer> {
         while (true) {
             NodeApi.Reply reply = api.call("POST", "/darm/words", request.toString(), "application/json", PATIENCE);
             if (reply.status() < 300) return true;
+            if (reply.status() == FORGOTTEN) {
+                withdrawn++;
+                return false;
+            }
             // with an agent's token its words are of today
             if (reply.status() == 403 && body.remove("said") != null) continue;
             if (reply.status() == 401 || reply.status() == 403) throw NodeApi.refusal(reply);

@@ -28,9 +28,9 @@ final class HeartbeatDelays {
 
     private final long earlyPause;
 
-    /** @param earlyPause how long a new peer may be silent, whatever pauses were seen */
+    /** @param earlyPause how long a new peer may be silent, whatever pauses were seen; a minute at most counts */
     HeartbeatDelays(long earlyPause) {
-        this.earlyPause = earlyPause;
+        this.earlyPause = Math.min(LONGEST, earlyPause);
     }
 
     /** The pauses between the heartbeats of one peer. */

@@ -140,7 +140,7 @@ class ForeignKeyTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Which part lies on the same shelf as the felt pad? | Felt pad
-        Which boat besides Tern has a berth? | Tern
+        Which boat has a berth besides Tern? | Tern
         Which skipper has the same licence as Okke Feddersen? | Okke Feddersen
         """)
     void theRowThatIsNamedToAskForAnotherIsNoAnswer(String question, String named) throws IOException {

@@ -131,6 +131,8 @@ class RulesOfWordsTest {
                     What are the opening hours of the cafe? | name: Elm Park; cafe: 9-17            | 0.95 | true
                     What are the opening hours of the cafe? | The cafe serves from 8:30 on.         | 0.95 | true
                     What are the opening hours of the cafe? | The cafe is closed for good.          | 0.95 | true
+                    What are the opening hours of the cafe? | Name: Cafe; Mon-Fri: 0900-1700        | 0.95 | true
+                    What are the opening hours of the cafe? | The cafe serves from nine to five.    | 0.95 | true
                     What is the website of the cafe?      | name: Elm Park; cafe: 1; lat: 53.4461   | 0.95 | false
                     What is the website of the cafe?      | The cafe is at elm.example.org now.     | 0.95 | true
                     What is the IP of basalt?             | basalt gets its own by DHCP.            | 0.95 | true

@@ -208,6 +208,67 @@ class MemoryCommandsIT {
                         .contains("Java 25"));
     }
 
+    /** Posts {@code body} with the node's token. */
+    private static void remember(String body) throws Exception {
+        var reply =
+                cluster.call(0, "POST", "/darm/remember", body, Map.of("Authorization", "Bearer " + cluster.token()));
+        assertThat(reply.statusCode()).as(reply::body).isEqualTo(200);
+    }
+
+    @Test
+    void aWordOfThePastTakesNoLaterOneBack() throws Exception {
+        remember("{\"agent\": \"bea\", \"text\": \"The relay listens on port 9000.\"}");
+        awaitHeld("port 9000");
+        remember(
+                "{\"agent\": \"bea\", \"text\": \"The relay listens on port 8558.\", \"said\": \"2020-01-01T00:00:00Z\"}");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.ask(0, "On which port does the relay listen?")
+                                .toString())
+                        .contains("8558"));
+        assertThat(cluster.ask(0, "On which port does the relay listen?")
+                        .path("text")
+                        .asText())
+                .contains("9000");
+    }
+
+    @Test
+    void anImportBringsBackAWithdrawnWordOnRequestButNoneThatWasForgottenSinceAnEarlierImport() throws Exception {
+        String forgotten = "The safe of the lodge opens with 4471.";
+        String line = """
+            {"id": "%s", "text": "%s", "standing": "HELD", "sources": [{"uri": "agent:cy/-/-/2026-02-01-ab", "line": 1, "heading": "2026-02-01T10:00:00Z"}]}
+            """.formatted(Claim.of(forgotten).id().hex(), forgotten);
+        ok(cluster.tell(
+                "memory",
+                "import",
+                Files.writeString(temp.resolve("safe.jsonl"), line).toString()));
+        remember("{\"agent\": \"dee\", \"text\": \"The lodge has eleven beds.\"}");
+        awaitHeld("4471", "eleven beds");
+        Path old = temp.resolve("lodge.jsonl");
+        ok(cluster.tell("memory", "export", old.toString()));
+        Files.write(
+                old,
+                Files.readAllLines(old).stream()
+                        .filter(one -> one.contains("lodge"))
+                        .toList());
+        ok(cluster.tell("forget", "--yes", forgotten));
+        ok(cluster.tell("withdraw", "--source", "agent:dee"));
+        String beds = "How many beds has the lodge?";
+        await().atMost(PATIENCE)
+                .until(() -> cluster.ask(0, beds).path("abstained").asBoolean());
+
+        assertThat(ok(cluster.tell("memory", "import", "--also-withdrawn", old.toString()))
+                        .out())
+                .contains("told 1 word", "Left out 1 claim");
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            var answer = cluster.ask(0, beds);
+            assertThat(answer.path("text").asText()).contains("eleven");
+            assertThat(answer.path("tier").asText()).isIn("LTM", "RRC");
+        });
+        assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain("4471");
+    }
+
     @Test
     void anOldExportDoesNotBringBackWhatItsDocumentSaysNoMore() throws Exception {
         Path note = Files.writeString(temp.resolve("dam.md"), "The Hask dam is 52 metres high.\n");

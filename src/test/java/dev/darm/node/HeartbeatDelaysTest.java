@@ -55,6 +55,13 @@ class HeartbeatDelaysTest {
     }
 
     @Test
+    void noNewPeerIsWaitedForLongerThanAMinute() {
+        HeartbeatDelays slow = new HeartbeatDelays(125 * SECOND);
+
+        assertThat(slow.mayBeSlow(slow.first(0), 61 * SECOND)).isFalse();
+    }
+
+    @Test
     void aPeerThatWasHeardSteadilyForHalfAMinuteIsNewNoMore() {
         hear(3, 0, 30 * SECOND, SECOND);
         HeartbeatDelays.Peer newcomer = delays.first(30 * SECOND);

@@ -124,6 +124,8 @@ public final class MemoryImport {
                 .handle((state, failure) -> {
                     if (state == State.NEW) told++;
                     else if (state == State.WITHDRAWN) withdrawn++;
+                    else if (failure != null && Stages.cause(failure) instanceof Refusal gone && gone.status() == 409)
+                        withdrawn++;
                     // another node may take all of it
                     else if (failure != null
                             && Stages.cause(failure) instanceof Refusal refusal

@@ -124,6 +124,8 @@ public final class Telling {
     }
 
     private static Refusal brokenOff(int stored, List<Word> words, Throwable failure) {
+        // told again it would fare no better
+        if (stored == 0 && Stages.cause(failure) instanceof Refusal refusal && refusal.status() == 409) return refusal;
         return new Refusal(
                 503,
                 "not-remembered",

@@ -61,6 +61,9 @@ public final class WordBody {
         if (said.isPresent() && caller.agent().isPresent())
             throw new Refusal(
                     403, "not-dated", "an agent cannot date its own word", "no 'said', or the node's own token");
+        if (said.isPresent() && object.has("signature"))
+            throw Refusal.badRequest(
+                    "bad-time", "'said' is given with a signature, which has its own time", "one of them");
         return said.map(time -> time("said", time));
     }
 

@@ -113,19 +113,35 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
+        if (word.said().isPresent())
+            return turns.take(word.agent(), () -> imported(word, word.said().get()));
         Instant patient = world.now().plus(WordSeconds.PATIENCE);
         return turns.take(word.agent(), () -> {
             Instant now = world.now();
-            // a signed word has its time already, and so has an imported one
-            Duration delay = word.signed().isPresent() || word.said().isPresent() || now.isAfter(patient)
+            // a signed word has its time already
+            Duration delay = word.signed().isPresent() || now.isAfter(patient)
                     ? Duration.ZERO
                     : seconds.delay(
                             word.agent(),
                             () -> statements(ToldWord.taken(word, now, 0).claims()),
                             now,
                             beside);
-            if (delay.isZero()) return rememberNow(word, beside);
-            return Patterns.after(delay, system, () -> rememberNow(word, beside));
+            if (delay.isZero()) return rememberAt(world.now(), word, beside);
+            return Patterns.after(delay, system, () -> rememberAt(world.now(), word, beside));
+        });
+    }
+
+    /** It corrects no word, for that may be the later one; and what was forgotten at its address since is not stored again. */
+    private CompletionStage<RememberedView> imported(Word word, Instant said) {
+        Instant time = said.isBefore(world.now()) ? said : world.now();
+        return memory.forgotten(ToldWord.taken(word, time, 0).claims(), time).thenCompose(gone -> {
+            if (!gone.isEmpty())
+                throw new Refusal(
+                        409,
+                        "forgotten",
+                        "this was forgotten for good since it was said",
+                        "no 'said', if it holds again");
+            return rememberAt(time, word, source -> true);
         });
     }
 
@@ -133,18 +149,16 @@ final class WordViews {
         return claims.stream().map(one -> one.claim().text()).toList();
     }
 
-    private CompletionStage<RememberedView> rememberNow(Word word, Predicate<String> beside) {
-        Instant now = world.now();
-        return placed(word, word.said().filter(now::isAfter).orElse(now), 0, beside)
-                .thenCompose(told -> {
-                    List<ExtractedClaim> claims = told.claims();
-                    if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
-                    // a thing of the graph has a name, and a search for each of thousands would slow an import much
-                    if (word.about().isPresent()) return remember(word, told, claims, beside);
-                    return heardBefore(claims)
-                            .thenCompose(heard -> remember(word, told, claims, beside)
-                                    .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
-                });
+    private CompletionStage<RememberedView> rememberAt(Instant time, Word word, Predicate<String> beside) {
+        return placed(word, time, 0, beside).thenCompose(told -> {
+            List<ExtractedClaim> claims = told.claims();
+            if (word.signed().isEmpty()) seconds.took(word.agent(), told, statements(claims));
+            // a thing of the graph has a name, and a search for each of thousands would slow an import much
+            if (word.about().isPresent()) return remember(word, told, claims, beside);
+            return heardBefore(claims)
+                    .thenCompose(heard -> remember(word, told, claims, beside)
+                            .thenCombine(disputed(claims), (view, disputed) -> with(view, heard, disputed)));
+        });
     }
 
     /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */

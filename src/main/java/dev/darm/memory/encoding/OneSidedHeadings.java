@@ -34,6 +34,9 @@ final class OneSidedHeadings {
 
     private static boolean isHeading(String line) {
         Matcher heading = HEADING.matcher(line);
-        return heading.matches() && !Assertion.states(heading.group(2));
+        return heading.matches()
+                // "= 120 Euro"
+                && (line.startsWith("==") || Character.isLetter(heading.group(2).charAt(0)))
+                && !Assertion.states(heading.group(2));
     }
 }

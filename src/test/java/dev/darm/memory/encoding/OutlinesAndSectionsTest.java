@@ -44,6 +44,8 @@ class OutlinesAndSectionsTest {
     void theResultOfASumIsNoHeading() {
         assertThat(ReadClaims.placed("sums.txt", "Rent + Power\n= Fixed costs\n\nThe rent is due in March.\n"))
                 .contains("4 [sums] The rent is due in March.");
+        assertThat(ReadClaims.placed("sums.txt", "== Fees\n\n== Dues\n\n= 120 Euro\n\nThe rent is due in March.\n"))
+                .contains("7 [sums \u203A Dues] The rent is due in March.");
     }
 
     @Test
