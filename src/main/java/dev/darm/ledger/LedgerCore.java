@@ -55,9 +55,6 @@ import java.util.random.RandomGenerator;
  */
 public final class LedgerCore {
 
-    /** Of what waits too long, so many payloads are told again a tick. */
-    private static final int GOSSIPED_AGAIN = 1_024;
-
     private final String node;
     private final Genesis genesis;
     private final PayloadRules rules;
@@ -90,7 +87,7 @@ public final class LedgerCore {
     private final Lull lull = new Lull();
     private final SortedSet<String> answered = new TreeSet<>();
     private SortedSet<String> connected = Collections.emptySortedSet();
-    private Optional<Payload> oldestAtTick = Optional.empty();
+    private final Regossip regossip = new Regossip();
     private ChainState state;
     private Effects<LedgerEntry, ConsensusInput<Block>, Said> effects = new Effects<>();
 
@@ -266,10 +263,11 @@ public final class LedgerCore {
         connected = Collections.unmodifiableSortedSet(others);
         following.connected(connected);
         for (String peer : connected) if (!before.contains(peer)) tellHeight(peer);
+        if (!before.containsAll(connected)) regossip.metAnother();
         return done(now);
     }
 
-    /** Time to tell the others how far the chain reaches, and what waits for longer than since the last tick. */
+    /** Time to tell the others how far the chain reaches, and what has waited for too long. */
     public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> tick(Instant now) {
         answered.clear();
         serving.tick().forEach(this::sendBlocks);
@@ -278,10 +276,8 @@ public final class LedgerCore {
         following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
         // what found the mempool full, or was dropped from it, is brought again
         accused.values().forEach(evidence -> mempool.add(evidence.payload()));
-        List<Payload> waiting = mempool.first(GOSSIPED_AGAIN, settings.blockBytes());
-        Optional<Payload> oldest = waiting.stream().findFirst();
-        if (oldest.isPresent() && oldest.equals(oldestAtTick)) toValidators(new PeerMessage.Gossip(node, waiting));
-        oldestAtTick = oldest;
+        List<Payload> again = regossip.due(mempool, settings.blockBytes());
+        if (!again.isEmpty()) toValidators(new PeerMessage.Gossip(node, again));
         if (consensus.isPresent() || tip().height() < reachedAtTick) following.askForBlocks();
         reachedAtTick = following.catchUp().highest();
         return done(now);

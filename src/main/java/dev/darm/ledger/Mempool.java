@@ -92,9 +92,20 @@ public final class Mempool {
 
     /** The first payloads, at most {@code maxPayloads} of together at most {@code maxBytes} of content. They stay. */
     public List<Payload> first(int maxPayloads, long maxBytes) {
+        return first(maxPayloads, maxBytes, _ -> true);
+    }
+
+    /** The same of those that were submitted here. */
+    List<Payload> firstOwn(int maxPayloads, long maxBytes) {
+        return first(maxPayloads, maxBytes, hash -> !charged.containsKey(hash));
+    }
+
+    private List<Payload> first(int maxPayloads, long maxBytes, Predicate<Hash> wanted) {
         List<Payload> chosen = new ArrayList<>();
         long size = 0;
-        for (Payload payload : waiting.values()) {
+        for (Map.Entry<Hash, Payload> one : waiting.entrySet()) {
+            if (!wanted.test(one.getKey())) continue;
+            Payload payload = one.getValue();
             if (chosen.size() == maxPayloads || size + payload.size() > maxBytes) break;
             chosen.add(payload);
             size += payload.size();
