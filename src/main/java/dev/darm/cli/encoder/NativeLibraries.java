@@ -1,8 +1,15 @@
 package dev.darm.cli.encoder;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
 import ai.djl.huggingface.tokenizers.HuggingFaceTokenizer;
 import ai.onnxruntime.OrtEnvironment;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -16,12 +23,36 @@ final class NativeLibraries {
     private static final String SYSTEM = System.getProperty("os.name", "").startsWith("Mac") ? "osx-" : "linux-";
     private static final boolean ARM = System.getProperty("os.arch", "").equals("aarch64");
 
+    private static boolean telemetryOff;
+
     private NativeLibraries() {}
 
     static OrtEnvironment onnxRuntime() throws IOException {
+        switchOffTelemetry();
         unpacked("ai/onnxruntime/native/" + SYSTEM + (ARM ? "aarch64" : "x64"))
                 .ifPresent(folder -> System.setProperty("onnxruntime.native.path", folder));
         return OrtEnvironment.getEnvironment();
+    }
+
+    /**
+     * ONNX Runtime gives the machine an id and reports its use to its makers, unless a variable of the environment forbids that before it starts; its API comes too late
+     * ({@code Privacy.md} in its jar). It is set here, so that it holds however this process was started.
+     */
+    @SuppressWarnings("restricted")
+    private static synchronized void switchOffTelemetry() throws IOException {
+        if (telemetryOff) return;
+        Linker linker = Linker.nativeLinker();
+        try (Arena arena = Arena.ofConfined()) {
+            MethodHandle setenv = linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow("setenv"),
+                    FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
+            telemetryOff =
+                    (int) setenv.invokeExact(arena.allocateFrom("ORT_DISABLE_TELEMETRY"), arena.allocateFrom("1"), 1)
+                            == 0;
+        } catch (Throwable e) {
+            throw new IOException("cannot switch off the telemetry of ONNX Runtime: " + e, e);
+        }
+        if (!telemetryOff) throw new IOException("cannot switch off the telemetry of ONNX Runtime: setenv failed");
     }
 
     /** That of a {@code tokenizer.json}; it adds no token of its own, and cuts no text short. */
