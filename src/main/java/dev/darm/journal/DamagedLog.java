@@ -14,6 +14,8 @@ public final class DamagedLog extends IOException {
     private static final String VOTES = "votes";
     private static final String BRANCHES = "branches/";
     private static final String LIBRARY = "library/";
+    private static final String BODIES = "bodies/";
+    private static final String BODY_KEYS = "body-keys";
 
     /** The folders of logs that a node sets aside by itself, so that nobody has anything to do. */
     private static final List<String> SET_ASIDE = List.of("swarm/", "dht/");
@@ -24,7 +26,8 @@ public final class DamagedLog extends IOException {
     private final String what;
 
     private DamagedLog(String file, long offset, long record, String message) {
-        super(message + advice(file));
+        // a log without any file is named by its folder
+        super(message + advice(file + "/"));
         this.file = file;
         this.offset = offset;
         this.record = record;
@@ -36,6 +39,10 @@ public final class DamagedLog extends IOException {
         if (file.startsWith(LIBRARY))
             return " Nothing was changed. Move the folder `library` out of the data folder and start the node: it keeps its key, and the nodes that have the second copies"
                     + " of its documents copy them anew. Those without one, as on a node that is alone, must be fed again.";
+        if (file.startsWith(BODIES)) return moveTexts("the folder `bodies`");
+        if (file.startsWith(BODY_KEYS))
+            return moveTexts("`bodies` and all that begins with `body-keys`")
+                    + " Delete what you have moved once it is ready: that still opens what is forgotten later.";
         if (file.startsWith(BRANCHES))
             return " Nothing was changed. Move the folder `branches` out of the data folder, and start the node only while all others run and are in reach,"
                     + " or it may contradict its own records: it fetches them, and keeps its key. Those that it had given to nobody are lost, and so are the proofs of its own.";
@@ -44,6 +51,12 @@ public final class DamagedLog extends IOException {
                 + (file.startsWith(VOTES)
                         ? "Votes must never be taken from an older copy: the others would see the node vote twice."
                         : "Or put back all nodes from one copy, never one validator alone: the others would see it vote twice.");
+    }
+
+    private static String moveTexts(String folders) {
+        return " Nothing was changed. Move " + folders
+                + " out of the data folder and start the node: it keeps its key, and fetches the texts of its claims from"
+                + " the others. A node that is alone has nobody to ask, and needs a copy of its data folder.";
     }
 
     /** Record {@code record}, which starts at byte {@code offset} of {@code file}, is the first bad one. */

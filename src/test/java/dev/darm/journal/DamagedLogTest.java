@@ -14,6 +14,9 @@ class DamagedLogTest {
     void onlyALogThatNoOtherNodeHasCostsAValidatorItsKey() {
         assertThat(in("branches/open")).hasMessageContainingAll("keeps its key", "only while all others run");
         assertThat(in("library")).hasMessageContainingAll("keeps its key", "must be fed again");
+        assertThat(in("bodies")).hasMessageContainingAll("keeps its key", "the folder `bodies`", "alone");
+        assertThat(in("body-keys-2")).hasMessageContainingAll("keeps its key", "`body-keys`", "Delete");
+        assertThat(DamagedLog.shorter("bodies", 0, 0, 0, 7)).hasMessageContaining("keeps its key");
         assertThat(in("journal")).hasMessageContainingAll("only under a new key", "./darm validators join");
         assertThat(in("votes")).hasMessageContainingAll("only under a new key", "never be taken from an older copy");
     }

@@ -13,6 +13,9 @@ import dev.darm.gateway.port.GatewayPort.StatusView;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.recall.MemoryFilter;
+import dev.darm.world.Disk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -547,6 +550,56 @@ class ComingBackSimTest {
                         .isEqualTo(before.get(i).claims().subList(0, 4));
             }
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bodies", "bod"})
+    void aNodeWhoseTextsWereMovedAwayFetchesThemButForWhatWasForgotten(String namesBeginWith) {
+        FourNodes.run(fleet -> {
+            List<RememberedView> told = NAMES.stream()
+                    .map(name -> tell(fleet, "n1", name + " plays the oboe."))
+                    .toList();
+            pass(fleet, 30);
+            forgetAt(fleet, "n1", told.getFirst());
+
+            SimulatedNode node = fleet.node("n2");
+            node.crash();
+            deleteAll(node.disk().mount(), namesBeginWith);
+            node.disk().unmount(fleet.engine().now());
+            start(fleet, "n2");
+            pass(fleet, 60);
+            forgetAt(fleet, "n2", told.getLast());
+            fleet.nodes().forEach(SimulatedNode::crash);
+            start(fleet, "n2");
+            pass(fleet, 90);
+
+            assertThat(recall(fleet, "n2", "oboe"))
+                    .filteredOn(one -> one.tier() == GatewayPort.Tier.LTM)
+                    .extracting(one -> one.text().split(" ")[0])
+                    .containsExactlyInAnyOrderElementsOf(NAMES.subList(1, NAMES.size() - 1));
+        });
+    }
+
+    private static void forgetAt(Fleet fleet, String node, RememberedView word) {
+        PortCalls.of(
+                fleet,
+                fleet.node(node),
+                port -> port.forget(word.claims().getFirst().id(), GatewayPort.Reason.REQUESTED));
+        pass(fleet, 15);
+    }
+
+    private static void deleteAll(Disk disk, String namesBeginWith) {
+        try {
+            for (String name : List.of("bodies", "body-keys", "body-keys-2")) {
+                if (!name.startsWith(namesBeginWith)) continue;
+                for (String file : disk.list(name)) disk.delete(name + "/" + file);
+                if (disk.exists(name)) disk.syncFolder(name);
+            }
+            if ("body-keys-current".startsWith(namesBeginWith)) disk.delete("body-keys-current");
+            disk.syncFolder("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void comeBackEmpty(Fleet fleet, String name) {
