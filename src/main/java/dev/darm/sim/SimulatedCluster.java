@@ -128,8 +128,13 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Lets the first step of a node run, which makes its actor system. */
     private void begun(ClusterNode node) {
         if (!engine.runUntil(node::running, engine.now() + LONGEST_START.toNanos()))
-            throw new SimulationFailed(node + " did not start within " + LONGEST_START
-                    + " of virtual time: its program has no actor system that runs");
+            throw new SimulationFailed(
+                    node.machine().isEnding()
+                            ? node + " did not start: its program ended with status "
+                                    + node.machine().exitStatus()
+                                    + " before an actor system ran; does it lack an argument?"
+                            : node + " did not start within " + LONGEST_START
+                                    + " of virtual time: its program has no actor system that runs");
     }
 
     private ModelledDisk disk(Machine machine) {
@@ -348,23 +353,35 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Cuts both directions between two nodes. */
     public void cut(String one, String other) {
         node(one);
-        disturb(new LinkFault.Cut(), LinkSet.between(node(other).name(), one));
+        begin(new LinkFault.Cut(), LinkSet.between(node(other).name(), one));
     }
 
     /** Cuts a node off from all others. */
     public void isolate(String name) {
-        disturb(new LinkFault.Cut(), LinkSet.touching(node(name).name()));
+        begin(new LinkFault.Cut(), LinkSet.touching(node(name).name()));
     }
 
     /** Cuts everything between these groups; nodes in none of them are one more. */
     @SafeVarargs
     public final void split(Collection<String>... groups) {
         for (Collection<String> group : groups) group.forEach(this::node);
-        disturb(new LinkFault.Cut(), LinkSet.across(List.of(groups)));
+        begin(new LinkFault.Cut(), LinkSet.across(List.of(groups)));
     }
 
-    /** Any fault of links. */
+    /**
+     * Begins any fault of links, such as {@code disturb(new LinkFault.Slow(400_000_000L, 0), LinkSet.touching("n2"))}.
+     *
+     * @throws IllegalArgumentException where that is no link, as with a name that is misspelt: the test would pass without its fault
+     */
     public void disturb(LinkFault fault, LinkSet where) {
+        List<String> machines = network.machines();
+        if (machines.stream().noneMatch(from -> machines.stream().anyMatch(to -> where.contains(from, to))))
+            throw new IllegalArgumentException(
+                    fault + " is for no link: there are those between " + String.join(", ", machines));
+        begin(fault, where);
+    }
+
+    private void begin(LinkFault fault, LinkSet where) {
         fault(fault.toString(), "links");
         network.disturb(engine.now(), fault, where);
     }

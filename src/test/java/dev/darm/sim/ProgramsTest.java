@@ -334,6 +334,14 @@ class ProgramsTest {
         }
     }
 
+    @Test
+    void aProgramThatExitsBeforeItsActorSystemSaysWithWhichStatus() {
+        ClusterPlan plan = SimulatedCluster.named("job").lan();
+        plan.program("n1", none -> System.exit(2));
+
+        assertThatThrownBy(() -> plan.start().close()).hasMessageContaining("ended with status 2");
+    }
+
     static void quit() {
         System.exit(0);
     }

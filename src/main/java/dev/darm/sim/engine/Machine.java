@@ -78,6 +78,8 @@ public final class Machine {
     /** The incarnation whose process has been told to end. */
     private int ending = -1;
 
+    private int exitStatus;
+
     private boolean frozen;
     private Runnable atItsEnd = () -> {};
     private final Map<String, Object> belongings = new HashMap<>();
@@ -252,6 +254,7 @@ public final class Machine {
     /** Ends the node's process by itself, as {@code System.exit} does, when the current step is over: what it wrote is with the operating system. */
     public void end(int status) {
         ending = incarnation;
+        exitStatus = status;
         engine.at(engine.localNow(), () -> {
             if (!isEnding() || !runs(ending)) return;
             if (status != 0) engine.happened(this, EventKind.NODE, name, "exit", status);
@@ -264,6 +267,11 @@ public final class Machine {
     /** Whether its process has been told to {@link #end}, and no other was started since. */
     public boolean isEnding() {
         return ending == incarnation;
+    }
+
+    /** The status with which its process was last told to {@link #end}. */
+    public int exitStatus() {
+        return exitStatus;
     }
 
     /** Stops running steps until {@link #thaw}; timers come due meanwhile, as under a long garbage collection. */

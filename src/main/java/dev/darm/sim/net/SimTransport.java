@@ -10,6 +10,7 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
 import akka.actor.PossiblyHarmful;
 import akka.actor.RootActorPath;
+import akka.cluster.Cluster;
 import akka.dispatch.sysmsg.SystemMessage;
 import akka.event.Logging;
 import akka.event.LoggingAdapter;
@@ -57,6 +58,9 @@ public final class SimTransport extends RemoteTransport {
 
     /** How long Artery waits before it sends a system message again ({@code system-message-resend-interval}), or connects again. */
     private static final long RESEND = 1_000_000_000L;
+
+    /** Over TCP Artery connects three times more, after one, two and four times its {@code outbound-restart-backoff}, and then drops what waits. */
+    private static final int BACKOFFS = 1 + 2 + 4;
 
     private static final Runnable NOTHING = () -> {};
 
@@ -106,7 +110,10 @@ public final class SimTransport extends RemoteTransport {
 
     private final HashSet<String> reached = new HashSet<>();
 
-    /** In nanoseconds. */
+    /** The places at which nobody has ever listened, and of which the log has told. */
+    private final HashSet<String> warnedOf = new HashSet<>();
+
+    /** How long messages wait for a system that does not listen yet, in nanoseconds. */
     private final long handshake;
 
     /** The paths that may be selected, where no others may ({@code untrusted-mode}); else null. */
@@ -120,7 +127,13 @@ public final class SimTransport extends RemoteTransport {
         this.incarnation = machine.incarnation();
         this.frame = system.settings().config().getBytes("akka.remote.artery.advanced.maximum-frame-size");
         var artery = system.settings().config().getConfig("akka.remote.artery");
-        this.handshake = artery.getDuration("advanced.handshake-timeout").toNanos();
+        this.handshake = Math.min(
+                artery.getDuration("advanced.handshake-timeout").toNanos(),
+                artery.getString("transport").endsWith("tcp")
+                        ? BACKOFFS
+                                * artery.getDuration("advanced.outbound-restart-backoff")
+                                        .toNanos()
+                        : Long.MAX_VALUE);
         this.trusted = artery.getBoolean("untrusted-mode") ? artery.getStringList("trusted-selection-paths") : null;
         this.log = Logging.getLogger(system.eventStream(), SimTransport.class.getName());
     }
@@ -216,7 +229,7 @@ public final class SimTransport extends RemoteTransport {
         if (waiting.size() == 1) sendFirst(place, waiting);
     }
 
-    /** Artery keeps what is for a system that does not listen yet, and tries to connect until its handshake times out. */
+    /** Artery keeps what is for a system that does not listen yet, and tries to connect for a while. */
     private void sendEarly(String place, Parcel parcel) {
         ArrayDeque<Parcel> waiting = early.computeIfAbsent(place, any -> new ArrayDeque<>());
         waiting.add(parcel);
@@ -226,12 +239,30 @@ public final class SimTransport extends RemoteTransport {
     private void connect(String place, ArrayDeque<Parcel> waiting, long until) {
         if (early.get(place) != waiting || handshake(place)) return;
         fabric.missed(place);
+        warnOfNobody(place, waiting);
         if (engine.now() < until)
             engine.at(engine.now() + RESEND, () -> machine.submit(incarnation, () -> connect(place, waiting, until)));
         else {
             early.remove(place);
             for (Parcel parcel : waiting) engine.happened(machine, EventKind.DROP, place, parcel.type(), parcel.size());
         }
+    }
+
+    /** Not for the cluster's own messages: seed nodes start one after the other. */
+    private void warnOfNobody(String place, ArrayDeque<Parcel> waiting) {
+        if (fabric.host(place) != null || warnedOf.contains(place)) return;
+        waiting.stream()
+                .map(Parcel::type)
+                .filter(type -> !type.startsWith(Cluster.class.getPackageName()))
+                .findFirst()
+                .ifPresent(type -> {
+                    warnedOf.add(place);
+                    log.warning(
+                            "Nobody listens at [{}], where a [{}] is to go. Actor systems listen at {}; a port that a program gives itself does not count, so state it in the test.",
+                            place,
+                            type,
+                            fabric.places(SimTransport.class));
+                });
     }
 
     /** Whether somebody listens at {@code place}; what has waited for that is sent. */

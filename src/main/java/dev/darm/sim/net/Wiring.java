@@ -34,11 +34,12 @@ public final class Wiring {
     }
 
     private static final int MOST_UNKNOWN = 100;
+    private static final int MOST_NAMED = 10;
 
     private final Engine engine;
     private final Wire wire;
 
-    /** Looked up for every message, never iterated. */
+    /** Looked up for every message; its order counts nowhere. */
     private final Map<String, Endpoint> endpoints = new HashMap<>();
 
     private final Map<String, Machine> hosts = new HashMap<>();
@@ -101,6 +102,15 @@ public final class Wiring {
     <T> @Nullable T at(String place, Class<T> type) {
         Endpoint there = endpoints.get(place);
         return there == null || !there.up() || !type.isInstance(there.behind()) ? null : type.cast(there.behind());
+    }
+
+    /** The first few places, in their order, at which an object of {@code type} listens. */
+    List<String> places(Class<?> type) {
+        return endpoints.keySet().stream()
+                .filter(place -> at(place, type) != null)
+                .sorted()
+                .limit(MOST_NAMED)
+                .toList();
     }
 
     /** The machine that listened last at {@code place}, or null. */

@@ -1,6 +1,7 @@
 package dev.darm.sim.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.AbstractActor;
 import akka.actor.ActorRef;
@@ -9,11 +10,14 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.PoisonPill;
 import akka.actor.Props;
 import akka.actor.typed.javadsl.Adapter;
+import akka.event.Logging;
 import akka.remote.AddressUidExtension;
 import akka.remote.RemoteActorRefProvider;
 import akka.serialization.ByteBufferSerializer;
 import akka.serialization.JSerializer;
 import dev.darm.sim.SimulatedCluster;
+import dev.darm.sim.link.LinkFault;
+import dev.darm.sim.link.LinkSet;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,13 +128,37 @@ class RemotingTest {
         start("");
         cluster.crash("n1");
         send("open", List.of("too early"));
-        cluster.run(Duration.ofMinutes(1));
+        cluster.run(Duration.ofSeconds(6));
         send("open", List.of("one", "two"));
 
         cluster.restart("n1");
         cluster.run(SECONDS);
 
         assertThat(came).containsExactly("one", "two");
+    }
+
+    @Test
+    void anAddressAtWhichNobodyListensIsToldOfOnceWithThoseThatThereAre() {
+        start("");
+        cluster.onNode("n1", typed -> {
+            var system = Adapter.toClassic(typed);
+            system.eventStream()
+                    .subscribe(system.actorOf(Props.create(Hearer.class, Hearer::new)), Logging.Warning.class);
+            for (String word : List.of("one", "two"))
+                system.actorSelection("akka://post@n2:2556/user/any").tell(word, ActorRef.noSender());
+            return true;
+        });
+        cluster.run(Duration.ofSeconds(30));
+
+        assertThat(came).singleElement().asString().contains("Nobody listens at [n2:2556]", "n2:25520");
+    }
+
+    @Test
+    void aFaultForNoLinkIsRefused() {
+        start("");
+
+        assertThatThrownBy(() -> cluster.disturb(new LinkFault.Lossy(1), LinkSet.touching("node2")))
+                .hasMessageContainingAll("for no link", "n1, n2");
     }
 
     @Test
