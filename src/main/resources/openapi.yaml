@@ -503,6 +503,7 @@ paths:
                 time: {type: string, format: date-time, description: "when an agent with a key signed it, to the second"}
                 signature: {type: string, description: "its public key and its signature, as `./darm mcp --key` makes them; only with time"}
                 said: {type: string, format: date-time, description: "when another memory was told it, for imports; only with the node's own token. Such a word corrects no other, and is refused where the same word of that session and day was forgotten since. A time to come counts as now"}
+                was: {type: string, description: "the address that it had there; only with said. It is refused too where this fleet has forgotten it at that address"}
             example: {agent: alice, text: The gateway listens on port 8558.}
       responses:
         "200": {description: what became of it, content: {application/json: {schema: {$ref: "#/components/schemas/Remembered"}}}}
@@ -768,7 +769,8 @@ paths:
     post:
       summary: Take back one claim of what an agent told
       description: >
-        The other claims of that word are told again, each as a word of its own, and the word is withdrawn. Takes the same rights as
+        The other claims of that word are told again, each as a word of its own, and the word is withdrawn. So are those among
+        its latest 50 by which the agent has repeated the claim for that project and thing; where the reply has something to sign, call again after that. Takes the same rights as
         /darm/withdraw.
       security: [{token: []}]
       requestBody:

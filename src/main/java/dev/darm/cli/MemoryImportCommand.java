@@ -11,6 +11,7 @@ import dev.darm.cli.deployment.Target;
 import dev.darm.gateway.mcp.GraphFile;
 import dev.darm.gateway.port.ExportedMemory;
 import dev.darm.gateway.port.Plural;
+import dev.darm.gateway.port.WordBody;
 import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.Document;
 import dev.darm.node.ExitCode;
@@ -61,7 +62,6 @@ final class MemoryImportCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(150);
     private static final Duration TOO_MUCH_PAUSE = Duration.ofSeconds(8);
     private static final int TOO_MUCH = 429;
-    private static final int FORGOTTEN = 409;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -243,12 +243,15 @@ final class MemoryImportCommand implements Callable<Integer> {
         while (true) {
             NodeApi.Reply reply = api.call("POST", "/darm/words", request.toString(), "application/json", PATIENCE);
             if (reply.status() < 300) return true;
-            if (reply.status() == FORGOTTEN) {
+            if (reply.status() == WordBody.FORGOTTEN) {
                 withdrawn++;
                 return false;
             }
             // with an agent's token its words are of today
-            if (reply.status() == 403 && body.remove("said") != null) continue;
+            if (reply.status() == 403 && body.has("said")) {
+                body.remove(List.of("said", "was"));
+                continue;
+            }
             if (reply.status() == 401 || reply.status() == 403) throw NodeApi.refusal(reply);
             if (reply.status() != TOO_MUCH) {
                 refused.add(what + ": " + NodeApi.refusal(reply).getMessage());

@@ -233,7 +233,7 @@ class MemoryCommandsIT {
     }
 
     @Test
-    void anImportBringsBackAWithdrawnWordOnRequestButNoneThatWasForgottenSinceAnEarlierImport() throws Exception {
+    void anImportBringsBackAWithdrawnWordOnRequestButNoneThatWasForgottenSince() throws Exception {
         String forgotten = "The safe of the lodge opens with 4471.";
         String line = """
             {"id": "%s", "text": "%s", "standing": "HELD", "sources": [{"uri": "agent:cy/-/-/2026-02-01-ab", "line": 1, "heading": "2026-02-01T10:00:00Z"}]}
@@ -243,7 +243,9 @@ class MemoryCommandsIT {
                 "import",
                 Files.writeString(temp.resolve("safe.jsonl"), line).toString()));
         remember("{\"agent\": \"dee\", \"text\": \"The lodge has eleven beds.\"}");
-        awaitHeld("4471", "eleven beds");
+        String toldHere = "The key of the lodge lies under the third step.";
+        remember("{\"agent\": \"eve\", \"session\": \"s1\", \"text\": \"" + toldHere + "\"}");
+        awaitHeld("4471", "eleven beds", "third step");
         Path old = temp.resolve("lodge.jsonl");
         ok(cluster.tell("memory", "export", old.toString()));
         Files.write(
@@ -252,6 +254,7 @@ class MemoryCommandsIT {
                         .filter(one -> one.contains("lodge"))
                         .toList());
         ok(cluster.tell("forget", "--yes", forgotten));
+        ok(cluster.tell("forget", "--yes", toldHere));
         ok(cluster.tell("withdraw", "--source", "agent:dee"));
         String beds = "How many beds has the lodge?";
         await().atMost(PATIENCE)
@@ -259,14 +262,14 @@ class MemoryCommandsIT {
 
         assertThat(ok(cluster.tell("memory", "import", "--also-withdrawn", old.toString()))
                         .out())
-                .contains("told 1 word", "Left out 1 claim");
+                .contains("told 1 word", "Left out 2 claims");
 
         await().atMost(PATIENCE).untilAsserted(() -> {
             var answer = cluster.ask(0, beds);
             assertThat(answer.path("text").asText()).contains("eleven");
             assertThat(answer.path("tier").asText()).isIn("LTM", "RRC");
         });
-        assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain("4471");
+        assertThat(cluster.get(0, "/darm/memory/export").toString()).doesNotContain("4471", "third step");
     }
 
     @Test

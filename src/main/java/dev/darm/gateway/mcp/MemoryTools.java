@@ -135,10 +135,19 @@ final class MemoryTools {
     }
 
     private CompletionStage<ToolResult> remember(ObjectNode arguments, Speaker speaker) {
-        return node.call("/darm/remember", Optional.of(spoken(arguments, speaker)), speaker.authorization())
+        String text = arguments.path("text").asText();
+        String own = Echoes.without(text);
+        List<String> echoed = Echoes.areIn(text) ? List.of(Echoes.NOTE) : List.of();
+        if (own.isBlank() && !echoed.isEmpty())
+            return CompletableFuture.completedFuture(ToolResult.failure("Nothing was stored. " + Echoes.NOTE));
+        ObjectNode word = spoken(arguments, speaker);
+        if (!own.equals(text)) word.put("text", own);
+        return node.call("/darm/remember", Optional.of(word), speaker.authorization())
                 .thenCompose(reply -> Corrections.finish(node, reply.body(), speaker)
-                        .thenApply(left ->
-                                said(reply, ToolText::remembered).noted(left).noted(otherProject(arguments, speaker))));
+                        .thenApply(left -> said(reply, ToolText::remembered)
+                                .noted(left)
+                                .noted(echoed)
+                                .noted(otherProject(arguments, speaker))));
     }
 
     private static List<String> otherProject(JsonNode arguments, Speaker speaker) {

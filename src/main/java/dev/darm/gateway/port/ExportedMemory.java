@@ -44,11 +44,21 @@ public final class ExportedMemory {
     /** Lines of one document: even the longest claims stay below what a node takes. */
     private static final int MOST_LINES = 250;
 
-    /** Something that an agent told; {@code id} is that of its claim, and {@code source} the one of the entry's that it goes back to. */
-    public record Word(String id, String agent, String project, JsonNode entry, JsonNode source) {
+    /**
+     * Something that an agent told.
+     *
+     * @param id of its claim
+     * @param source the one of the entry's that it goes back to
+     * @param said when it was told; empty where the export does not say
+     */
+    public record Word(
+            String id, String agent, String project, JsonNode entry, JsonNode source, Optional<Instant> said) {
 
-        /** When it was told; empty where the export does not say. */
-        Optional<Instant> said() {
+        Word(String id, String agent, String project, JsonNode entry, JsonNode source) {
+            this(id, agent, project, entry, source, timeOf(source));
+        }
+
+        private static Optional<Instant> timeOf(JsonNode source) {
             if (AgentSource.of(source.path("uri").asText()).isEmpty()) return Optional.empty();
             List<String> headings = Headings.split(source.path("heading").asText(""));
             try {
@@ -58,10 +68,14 @@ public final class ExportedMemory {
             }
         }
 
-        /** As {@link #body}, with the time at which it was told: by that memory knows which of two words is the later. Only for the node's own token. */
+        /**
+         * As {@link #body}, with the time and the address at which it was told: by the one memory knows which of two words is the later, by the other whether it has forgotten this one.
+         * Only for the node's own token.
+         */
         public ObjectNode datedBody() {
             ObjectNode body = body();
-            said().ifPresent(time -> body.put("said", time.toString()));
+            said.ifPresent(time -> body.put("said", time.toString())
+                    .put("was", source.path("uri").asText()));
             return body;
         }
 

@@ -10,7 +10,6 @@ import dev.darm.memory.claim.Document;
 import dev.darm.world.Stages;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -122,19 +121,19 @@ public final class MemoryImport {
                         ? remember.apply(word).thenApply(any -> state)
                         : CompletableFuture.completedStage(state))
                 .handle((state, failure) -> {
-                    if (state == State.NEW) told++;
+                    if (failure != null) failed(word, Stages.cause(failure));
+                    else if (state == State.NEW) told++;
                     else if (state == State.WITHDRAWN) withdrawn++;
-                    else if (failure != null && Stages.cause(failure) instanceof Refusal gone && gone.status() == 409)
-                        withdrawn++;
-                    // another node may take all of it
-                    else if (failure != null
-                            && Stages.cause(failure) instanceof Refusal refusal
-                            && refusal.status() == 503) throw refusal;
-                    else if (failure != null)
-                        refused.add(word.id() + " of " + word.agent() + ": "
-                                + Objects.requireNonNullElse(failure.getCause(), failure)
-                                        .getMessage());
                     return Done.done();
                 });
+    }
+
+    private void failed(ExportedMemory.Word word, Throwable cause) {
+        switch (cause) {
+            case Refusal gone when gone.status() == WordBody.FORGOTTEN -> withdrawn++;
+            // another node may take all of it
+            case Refusal unable when unable.status() == 503 -> throw unable;
+            default -> refused.add(word.id() + " of " + word.agent() + ": " + cause.getMessage());
+        }
     }
 }

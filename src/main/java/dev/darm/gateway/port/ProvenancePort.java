@@ -34,7 +34,7 @@ public interface ProvenancePort {
     /** The same for one of several that are told together: it corrects no word for whose source {@code beside} holds. */
     CompletionStage<RememberedView> remember(Word word, Predicate<String> beside);
 
-    /** Takes back one claim of the word {@code source}; the others that it makes stay. */
+    /** Takes back one claim of the word {@code source}, and of those by which its agent has repeated it lately; the others that they make stay. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId);
 
     /** The life of the claim with that id (commitment or claim id), or of the one that comes nearest to {@code claim} as a text and is for {@code asker}. */
@@ -150,7 +150,7 @@ public interface ProvenancePort {
      * @param kind of thing that it is about: a person, a project; empty likewise
      * @param relation in which it stands to the thing that {@code text} names; empty for a text
      * @param signed by the agent; empty when it has no key
-     * @param said when it was told to another memory, from which it is imported; empty for what is told now
+     * @param said when and where it was told before, if it is imported; empty for what is told now
      */
     record Word(
             String agent,
@@ -161,7 +161,7 @@ public interface ProvenancePort {
             Optional<String> relation,
             String text,
             Optional<Signed> signed,
-            Optional<Instant> said) {
+            Optional<Earlier> said) {
 
         /** One that is told now. */
         public Word(
@@ -176,6 +176,13 @@ public interface ProvenancePort {
             this(agent, project, session, about, kind, relation, text, signed, Optional.empty());
         }
     }
+
+    /**
+     * The first telling of a word that is imported.
+     *
+     * @param source its address then, perhaps in this fleet; empty where that is not known
+     */
+    record Earlier(Instant time, Optional<String> source) {}
 
     /** An agent's signature under its word, as it stood at {@code time}. */
     record Signed(Instant time, WordSignature signature) {}

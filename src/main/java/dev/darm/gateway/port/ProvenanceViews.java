@@ -61,6 +61,7 @@ final class ProvenanceViews implements ProvenancePort {
     private final GatewaySettings settings;
     private final String node;
     private final World world;
+    private final StoredWords kept;
     private final WordViews words;
     private final ConflictViews conflicts;
     private final Attestations attestations;
@@ -84,7 +85,8 @@ final class ProvenanceViews implements ProvenancePort {
         this.world = WorldExtension.of(system);
         this.attestations = new Attestations(this, rooms, system);
         this.disputes = new Disputes(this, rooms, system);
-        this.words = new WordViews(this, port, attestations, disputes, rooms, system, settings, node);
+        this.kept = new StoredWords(this, port, attestations, rooms, system, settings);
+        this.words = new WordViews(this, port, kept, disputes, rooms, system, settings, node);
         this.conflicts = new ConflictViews(this, rooms, new EntryViews(this, rooms));
         this.histories = new HistoryViews(this, port, rooms, chain, words, conflicts, disputes, attestations);
         this.heads = rooms.genesis().validators().size();
@@ -185,7 +187,7 @@ final class ProvenanceViews implements ProvenancePort {
     /** {@code document} as anybody may read it; no word before this node knows what was forgotten. */
     CompletionStage<Document> legible(Document document) {
         return AgentSource.of(document.uri()).isPresent()
-                ? gate.startedFirst().thenCompose(ready -> words.withoutForgotten(document))
+                ? gate.startedFirst().thenCompose(ready -> kept.withoutForgotten(document))
                 : CompletableFuture.completedStage(document);
     }
 

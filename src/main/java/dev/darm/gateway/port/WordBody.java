@@ -2,8 +2,10 @@ package dev.darm.gateway.port;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.darm.gateway.port.ProvenancePort.Earlier;
 import dev.darm.gateway.port.ProvenancePort.Signed;
 import dev.darm.gateway.port.ProvenancePort.Word;
+import dev.darm.memory.claim.AgentSource;
 import dev.darm.memory.claim.WordSignature;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -15,14 +17,17 @@ public final class WordBody {
 
     public static final String EXPECTED =
             "{\"text\": \"…\"}, and with it \"agent\", \"project\", \"session\", \"about\" (what the text is about), \"kind\" (what that is),"
-                    + " \"relation\" (in which it stands to what the text names), \"time\" and \"signature\" of an agent that signs, and with the node's own token \"said\" (when another memory was told it)";
+                    + " \"relation\" (in which it stands to what the text names), \"time\" and \"signature\" of an agent that signs, and with the node's own token \"said\" and \"was\" (when and at which address another memory was told it)";
 
     /** Characters of the longest word; a longer text is a document. */
     public static final int LONGEST_WORD = 16_000;
 
+    /** The status of the reply to a word with a date that was forgotten for good since. */
+    public static final int FORGOTTEN = 409;
+
     static final int LONGEST_ABOUT = 200;
-    private static final List<String> FIELDS =
-            List.of("agent", "project", "session", "about", "kind", "relation", "text", "time", "signature", "said");
+    private static final List<String> FIELDS = List.of(
+            "agent", "project", "session", "about", "kind", "relation", "text", "time", "signature", "said", "was");
 
     private WordBody() {}
 
@@ -56,7 +61,7 @@ public final class WordBody {
     }
 
     /** Of two agents that disagree the earlier is heard first, so none may choose its own date. */
-    private static Optional<Instant> said(ObjectNode object, Caller caller) {
+    private static Optional<Earlier> said(ObjectNode object, Caller caller) {
         Optional<String> said = given(object, "said");
         if (said.isPresent() && caller.agent().isPresent())
             throw new Refusal(
@@ -64,7 +69,15 @@ public final class WordBody {
         if (said.isPresent() && object.has("signature"))
             throw Refusal.badRequest(
                     "bad-time", "'said' is given with a signature, which has its own time", "one of them");
-        return said.map(time -> time("said", time));
+        Optional<String> was = given(object, "was");
+        if (was.isPresent() && said.isEmpty())
+            throw Refusal.badRequest("missing-field", "'was' is given without 'said'", EXPECTED);
+        if (was.isPresent() && AgentSource.of(was.get()).isEmpty())
+            throw Refusal.badRequest(
+                    "bad-source",
+                    "'was' is no address of a word",
+                    "one as an export has it: agent:NAME/PROJECT/SESSION/NUMBER");
+        return said.map(time -> new Earlier(time("said", time), was));
     }
 
     private static Instant time(String field, String text) {

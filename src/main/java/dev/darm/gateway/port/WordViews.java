@@ -4,12 +4,9 @@ import akka.actor.typed.ActorSystem;
 import akka.pattern.Patterns;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.darm.agent.Outdating;
 import dev.darm.codec.Hash;
-import dev.darm.gateway.port.GatewayPort.Feed;
-import dev.darm.gateway.port.GatewayPort.Format;
-import dev.darm.gateway.port.GatewayPort.Outcome;
+import dev.darm.gateway.port.ProvenancePort.Earlier;
 import dev.darm.gateway.port.ProvenancePort.RememberedView;
 import dev.darm.gateway.port.ProvenancePort.ReplacedView;
 import dev.darm.gateway.port.ProvenancePort.SideView;
@@ -21,19 +18,15 @@ import dev.darm.memory.claim.Claim;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.ExtractedClaim;
 import dev.darm.memory.claim.LongTermEntry;
-import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SaidAt;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
-import dev.darm.memory.claim.WordSignature;
-import dev.darm.memory.encoding.ClaimExtractor;
 import dev.darm.memory.encoding.TextCoverage;
 import dev.darm.memory.knowledge.Conflict;
 import dev.darm.memory.knowledge.Contradiction;
 import dev.darm.memory.knowledge.KnowledgeKeeper;
 import dev.darm.memory.knowledge.KnowledgeSettings;
 import dev.darm.memory.knowledge.Verdict;
-import dev.darm.memory.library.Library;
 import dev.darm.memory.recall.MemoryFilter;
 import dev.darm.memory.shortterm.StmEntry;
 import dev.darm.world.Stages;
@@ -57,11 +50,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The words of agents as they come and go. A word is withdrawn as a whole, so where one claim of it is corrected or taken back, its other
- * claims are first told again, each as a word of its own. The address at which that one would stand is withdrawn too, for another node may be taking back
- * another claim of the word meanwhile.
- */
+/** The words of agents as they are told: each gets its address, is held against what is known, and takes back what it corrects. */
 final class WordViews {
 
     /** How far a claim that is told is held against what is known (Algorithm 13). */
@@ -73,13 +62,16 @@ final class WordViews {
     /** The first statements of a word, by which it corrects another or is corrected. */
     private static final int MOST_COMPARED = 16;
 
+    /** So long a word's reply waits for the searches for what says otherwise, and with it the agent's next word. Chosen. */
+    private static final Duration SEARCHED_FOR = Duration.ofSeconds(4);
+
     private static final int MOST_LEFT_OUT = 10;
 
     private final AgentTurns turns = new AgentTurns();
     private final WordSeconds seconds = new WordSeconds();
     private final ProvenanceViews memory;
     private final GatewayPort port;
-    private final Attestations attestations;
+    private final StoredWords kept;
     private final Disputes disputes;
     private final NodePort.Rooms rooms;
     private final ActorSystem<?> system;
@@ -91,7 +83,7 @@ final class WordViews {
     WordViews(
             ProvenanceViews memory,
             GatewayPort port,
-            Attestations attestations,
+            StoredWords kept,
             Disputes disputes,
             NodePort.Rooms rooms,
             ActorSystem<?> system,
@@ -99,7 +91,7 @@ final class WordViews {
             String node) {
         this.memory = memory;
         this.port = port;
-        this.attestations = attestations;
+        this.kept = kept;
         this.disputes = disputes;
         this.rooms = rooms;
         this.system = system;
@@ -113,36 +105,48 @@ final class WordViews {
     }
 
     CompletionStage<RememberedView> remember(Word word, Predicate<String> beside) {
-        if (word.said().isPresent())
-            return turns.take(word.agent(), () -> imported(word, word.said().get()));
         Instant patient = world.now().plus(WordSeconds.PATIENCE);
-        return turns.take(word.agent(), () -> {
-            Instant now = world.now();
-            // a signed word has its time already
-            Duration delay = word.signed().isPresent() || now.isAfter(patient)
-                    ? Duration.ZERO
-                    : seconds.delay(
-                            word.agent(),
-                            () -> statements(ToldWord.taken(word, now, 0).claims()),
-                            now,
-                            beside);
-            if (delay.isZero()) return rememberAt(world.now(), word, beside);
-            return Patterns.after(delay, system, () -> rememberAt(world.now(), word, beside));
-        });
+        return turns.take(
+                word.agent(),
+                () -> word.said().map(said -> imported(word, said)).orElseGet(() -> toldNow(word, beside, patient)));
     }
 
-    /** It corrects no word, for that may be the later one; and what was forgotten at its address since is not stored again. */
-    private CompletionStage<RememberedView> imported(Word word, Instant said) {
-        Instant time = said.isBefore(world.now()) ? said : world.now();
-        return memory.forgotten(ToldWord.taken(word, time, 0).claims(), time).thenCompose(gone -> {
+    /** @param patient until when it may wait for the next second */
+    private CompletionStage<RememberedView> toldNow(Word word, Predicate<String> beside, Instant patient) {
+        Instant now = world.now();
+        // a signed word has its time already
+        Duration delay = word.signed().isPresent() || now.isAfter(patient)
+                ? Duration.ZERO
+                : seconds.delay(
+                        word.agent(),
+                        () -> statements(ToldWord.taken(word, now, 0).claims()),
+                        now,
+                        beside);
+        if (delay.isZero()) return rememberAt(world.now(), word, beside);
+        return Patterns.after(delay, system, () -> rememberAt(world.now(), word, beside));
+    }
+
+    /** It corrects no word, for that may be the later one; and what was forgotten since, at its new address or its old one, is not stored again. */
+    private CompletionStage<RememberedView> imported(Word word, Earlier said) {
+        Instant time = said.time().isBefore(world.now()) ? said.time() : world.now();
+        ToldWord told = ToldWord.taken(word, time, 0);
+        List<ExtractedClaim> claims = new ArrayList<>(told.claims());
+        said.source().ifPresent(old -> told.claims().forEach(claim -> claims.add(standingAt(old, claim))));
+        return memory.forgotten(claims, time).thenCompose(gone -> {
             if (!gone.isEmpty())
                 throw new Refusal(
-                        409,
+                        WordBody.FORGOTTEN,
                         "forgotten",
                         "this was forgotten for good since it was said",
                         "no 'said', if it holds again");
             return rememberAt(time, word, source -> true);
         });
+    }
+
+    private static ExtractedClaim standingAt(String uri, ExtractedClaim claim) {
+        SourceRef source =
+                new SourceRef(uri, claim.source().line(), claim.source().passage());
+        return new ExtractedClaim(claim.claim(), source, claim.heading(), claim.confidence(), claim.uncertainty());
     }
 
     private static List<String> statements(List<ExtractedClaim> claims) {
@@ -161,7 +165,7 @@ final class WordViews {
         });
     }
 
-    /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer, for the word is stored all the same. */
+    /** By the ids of the first claims of a word, what else says otherwise; nothing where recall does not answer soon, for the word is stored all the same. */
     private CompletionStage<Map<String, List<SideView>>> disputed(List<ExtractedClaim> claims) {
         return Source.from(claims)
                 .take(MOST_COMPARED)
@@ -170,6 +174,7 @@ final class WordViews {
                         claim -> disputes.against(claim)
                                 .thenApply(
                                         others -> Map.entry(claim.claim().id().hex(), others)))
+                .takeWithin(SEARCHED_FOR)
                 .runWith(Sink.seq(), system)
                 .thenApply(all -> all.stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, again) -> one)))
@@ -214,9 +219,9 @@ final class WordViews {
         ToldWord told = ToldWord.taken(word, time, turn);
         if (word.signed().isPresent()) return CompletableFuture.completedStage(told);
         Supplier<CompletionStage<ToldWord>> next = () -> placed(word, time, turn + 1, beside);
-        return version(told.uri()).thenCompose(version -> {
+        return kept.version(told.uri()).thenCompose(version -> {
             if (version.isEmpty()) return CompletableFuture.completedStage(told);
-            if (version.get().equals(nothing(told.uri()).content())) return next.get();
+            if (version.get().equals(kept.nothing(told.uri()).content())) return next.get();
             return isOvertaken(word, told, beside)
                     .thenCompose(overtaken -> overtaken ? next.get() : again(word, told, turn, version.get(), next));
         });
@@ -224,7 +229,7 @@ final class WordViews {
 
     private CompletionStage<Boolean> isOvertaken(Word word, ToldWord told, Predicate<String> beside) {
         List<ExtractedClaim> claims = told.claims();
-        return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
+        return kept.latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
                 .thenCompose(latest -> Source.from(latest.words().entrySet())
                         .takeWhile(other -> !other.getKey().equals(told.uri()))
                         .filterNot(other -> beside.test(other.getKey()))
@@ -242,35 +247,11 @@ final class WordViews {
     private CompletionStage<ToldWord> again(
             Word word, ToldWord told, int turn, Hash version, Supplier<CompletionStage<ToldWord>> next) {
         return memory.document(version)
-                .thenCompose(found -> found.map(before -> forgotten(before)
+                .thenCompose(found -> found.map(before -> kept.forgotten(before)
                                 .thenCompose(forgotten -> forgotten.isEmpty()
                                         ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
                                         : next.get()))
                         .orElseGet(() -> CompletableFuture.completedStage(told)));
-    }
-
-    /** The ids of the claims of {@code word} that were forgotten for good since it was told. */
-    private CompletionStage<List<Hash>> forgotten(Document word) {
-        return memory.forgotten(ToldWord.claimsOf(word), word.time());
-    }
-
-    /** {@code word} without what was forgotten for good: the library keeps its text, and shows it to whoever has its address. */
-    CompletionStage<Document> withoutForgotten(Document word) {
-        return forgotten(word).thenApply(gone -> {
-            if (gone.isEmpty()) return word;
-            List<Passage> left = new ArrayList<>();
-            for (Passage passage : word.passages()) {
-                String rest = ClaimExtractor.extract(passage).stream()
-                        .map(ExtractedClaim::claim)
-                        .filter(claim -> !gone.contains(claim.id()))
-                        .map(Claim::text)
-                        .collect(Collectors.joining(" "));
-                if (!rest.isEmpty())
-                    left.add(
-                            new Passage(passage.uri(), passage.firstLine(), passage.heading(), rest, Optional.empty()));
-            }
-            return new Document(word.uri(), word.time(), left);
-        });
     }
 
     /** The id of what an agent that told {@code old} in one of {@code sources} has said later, and holds instead. */
@@ -332,11 +313,11 @@ final class WordViews {
     private CompletionStage<Stored> replace(SortedMap<String, Set<Claim>> corrected, ToldWord told) {
         return Source.from(corrected.entrySet())
                 .filterNot(one -> one.getKey().equals(told.uri()))
-                .mapAsync(1, one -> current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
+                .mapAsync(1, one -> kept.current(one.getKey()).thenApply(word -> Map.entry(word, one.getValue())))
                 .runWith(Sink.seq(), system)
-                .thenCompose(old -> store(told)
+                .thenCompose(old -> kept.store(told)
                         .thenCompose(due -> Source.from(old)
-                                .mapAsync(1, one -> takeBack(one.getKey(), one.getValue()))
+                                .mapAsync(1, one -> kept.takeBack(one.getKey(), one.getValue()))
                                 .runWith(Sink.seq(), system)
                                 .thenApply(replaced -> new Stored(due, replaced))
                                 .exceptionally(failure -> {
@@ -371,118 +352,7 @@ final class WordViews {
     /** Where the word no longer makes the claim, that may have been told again a moment ago, as the rest of it. */
     CompletionStage<ReplacedView> retract(String source, Hash claimId) {
         AgentSource of = AgentSource.of(source).orElseThrow();
-        return turns.take(of.agent(), () -> retractNow(source, of, claimId));
-    }
-
-    private CompletionStage<ReplacedView> retractNow(String source, AgentSource of, Hash claimId) {
-        return Source.single(source)
-                .concat(Source.completionStage(latest(of.agent(), of.project(), ToldWord.MOST_CLAIMS))
-                        .mapConcat(words -> words.words().keySet()))
-                .mapAsync(1, this::current)
-                .mapConcat(word -> ToldWord.claimsOf(word).stream()
-                        .filter(one -> one.claim().id().equals(claimId))
-                        .map(one -> Map.entry(word, one.claim()))
-                        .toList())
-                .runWith(Sink.headOption(), system)
-                .thenCompose(found -> found.map(one -> takeBack(one.getKey(), Set.of(one.getValue())))
-                        .orElseGet(() -> nothingToTakeBack(source)));
-    }
-
-    private CompletionStage<ReplacedView> nothingToTakeBack(String source) {
-        return version(source).thenApply(version -> {
-            if (version.isPresent()) return new ReplacedView("", source, List.of());
-            throw new Refusal(
-                    503,
-                    "not-withdrawn",
-                    "this node has not heard of " + source + ", so nothing was taken back",
-                    "the address of a word as results give it, and a node in reach of one that keeps it");
-        });
-    }
-
-    /** A claim that was forgotten for good is not told again, though the word still has it. */
-    private CompletionStage<ReplacedView> takeBack(Document word, Set<Claim> claims) {
-        return forgotten(word).thenCompose(forgotten -> {
-            List<Hash> gone = new ArrayList<>(forgotten);
-            claims.forEach(claim -> gone.add(claim.id()));
-            String text = claims.stream().map(Claim::text).collect(Collectors.joining(" "));
-            return keep(word, ToldWord.rest(word, gone))
-                    .thenApply(toSign -> new ReplacedView(text, word.uri(), toSign));
-        });
-    }
-
-    /** Puts {@code rest} in the place of {@code word}, as old as that; where it has to be signed, does nothing and gives it back. */
-    private CompletionStage<List<ObjectNode>> keep(Document word, List<Word> rest) {
-        if (!rest.isEmpty() && WordSignature.isBy(rest.getFirst().agent()))
-            return CompletableFuture.completedStage(
-                    rest.stream().map(WordBody::of).toList());
-        // the rest first: a part that is withdrawn for good while the word stays would be missed when another is taken
-        // back
-        return Source.from(rest)
-                .mapAsync(inFlight, one -> store(ToldWord.part(word, one)))
-                .runWith(Sink.ignore(), system)
-                .thenCompose(stored -> memory.empty(partsBeside(word, rest)))
-                .thenCompose(emptied -> memory.empty(List.of(word.uri())))
-                .thenApply(emptied -> List.of());
-    }
-
-    /** The addresses of those parts of {@code word} that are not among its {@code rest}; none where it has one claim, which nobody tells again. */
-    private static List<String> partsBeside(Document word, List<Word> rest) {
-        if (ToldWord.claimsOf(word).size() < 2) return List.of();
-        return ToldWord.rest(word, List.of()).stream()
-                .filter(one -> !rest.contains(one))
-                .map(one -> ToldWord.part(word, one).uri())
-                .toList();
-    }
-
-    private CompletionStage<Optional<Hash>> version(String source) {
-        return memory.<Library.Command, Library.Current>look(
-                        rooms.library(), ref -> new Library.CurrentVersion(source, ref))
-                .thenApply(Library.Current::content);
-    }
-
-    private Document nothing(String source) {
-        return new Document(source, world.now(), List.of());
-    }
-
-    /** The word as it stands now; without a passage where it is withdrawn, or was never heard of. */
-    private CompletionStage<Document> current(String source) {
-        Document nothing = nothing(source);
-        return version(source)
-                .thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
-                        .map(content -> memory.document(content)
-                                .thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
-                        .orElseGet(() -> CompletableFuture.completedStage(nothing)));
-    }
-
-    private CompletionStage<Library.Words> latest(String agent, String project, int most) {
-        return memory.look(rooms.library(), ref -> new Library.ListLatestWords(agent, project, most, ref));
-    }
-
-    private static Refusal outOfReach(String source) {
-        return new Refusal(
-                503,
-                "not-withdrawn",
-                "no node in reach has the text of " + source + ", which is to be taken back",
-                "one of the two nodes that keep it; or withdraw it as a whole (./darm withdraw)");
-    }
-
-    /** Whether this node's signature is still due when the word is stored. */
-    private CompletionStage<Boolean> store(ToldWord told) {
-        CompletionStage<Boolean> due = attestations.told(told);
-        return port.ingest(new Feed(
-                        told.uri(),
-                        told.line(),
-                        Optional.of(Format.JSONL),
-                        Optional.of(told.time().toString())))
-                .thenCompose(receipt -> {
-                    if (receipt.status() == Outcome.FAILED || receipt.status() == Outcome.SKIPPED)
-                        throw new Refusal(
-                                503,
-                                "not-remembered",
-                                "not remembered: " + receipt.reason(),
-                                "a second node in reach that can keep a copy; tell it again");
-                    return due;
-                });
+        return turns.take(of.agent(), () -> kept.retract(source, of, claimId));
     }
 
     /** The claims of the same agent on the same project that cannot be true beside {@code claims}, by their sources: whoever says so corrects them. */
@@ -502,7 +372,7 @@ final class WordViews {
                         note(source.uri(), other.claim(), corrected);
             }
         // what was said a moment ago is not in long-term memory yet
-        return latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
+        return kept.latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
                 .thenCompose(told -> Source.from(told.words().entrySet())
                         .filterNot(one -> beside.test(one.getKey()))
                         .mapAsync(inFlight, one -> memory.document(one.getValue()))

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * The actor around {@link Bodies}. It blocks on the disk, so it runs on a dispatcher for that; bodies that wait in its mailbox
@@ -196,7 +197,7 @@ public final class BodyStore extends AbstractBehavior<BodyStore.Command> {
         if (bodies.destroyed() > 0)
             for (ExtractedClaim claim : claims) {
                 bodies.forgottenAt(claim)
-                        .ifPresent(at -> times.put(claim.claim().id(), at));
+                        .ifPresent(at -> times.merge(claim.claim().id(), at, BinaryOperator.maxBy(Instant::compareTo)));
                 bodies.wordsForgottenAt(claim)
                         .ifPresent(at -> ofWords.put(claim.claim().id(), at));
             }

@@ -45,6 +45,21 @@ class CorrectionsSimTest {
     }
 
     @Test
+    void aClaimThatIsTakenBackDoesNotReturnByAWordThatRepeatedItAMomentBefore() {
+        FourNodes.run(fleet -> {
+            RememberedView told = FourNodes.remember(fleet, "n1", word("Corvin plays the oboe."));
+            pass(fleet, 8);
+            FourNodes.remember(fleet, "n1", word("Corvin plays the oboe. Corvin speaks Finnish."));
+
+            Hash oboe = Hash.ofHex(told.claims().getFirst().id());
+            PortCalls.of(fleet, fleet.node("n1"), port -> port.provenance().retract(told.source(), oboe));
+            pass(fleet, 20);
+
+            assertThat(recall(fleet, "Corvin")).map(FindView::text).containsExactly("Corvin speaks Finnish.");
+        });
+    }
+
+    @Test
     void callsOfOneAgentAtTheSameMomentDoNotUndoEachOther() {
         FourNodes.run(fleet -> {
             RememberedView told = PortCalls.of(
