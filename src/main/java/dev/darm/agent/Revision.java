@@ -132,7 +132,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                         ranked.stream()
                                 .map(Ranker.Ranked::candidate)
                                 .filter(one -> !values.contains(one)
-                                        && (callsOff(question, one, best) || isTheAlternative(question, best, one))),
+                                        && (callsOff(question, one, best)
+                                                || isTheAlternative(question, best, one)
+                                                || tellsOfAChangeSince(question, one, best))),
                         same.stream().filter(one -> !values.contains(one)))
                 .distinct()
                 .filter(one -> !Dissent.between(now, one))
@@ -158,7 +160,8 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                     long shared = question.terms().stream()
                             .filter(one.terms()::contains)
                             .count();
-                    return shared >= NAMED && shared > SHARED * question.terms().size();
+                    return shared >= Math.min(NAMED, question.terms().size())
+                            && shared > SHARED * question.terms().size();
                 })
                 .limit(1);
         return new Revision(
@@ -347,6 +350,19 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         named.retainAll(Terms.of(text));
         named.retainAll(Terms.of(best.claim().text()));
         return named.size() >= NAMED;
+    }
+
+    /** Whether an agent's {@code word} tells of a change of just what is asked about, and a document answers: "The ladder has moved to the shed". */
+    private static boolean tellsOfAChangeSince(Question question, Candidate word, Candidate best) {
+        return word.told()
+                && !best.told()
+                && word.standing() != Standing.QUARANTINED
+                && Change.in(word.claim().text())
+                        .map(change -> Terms.informative(change.thing()))
+                        .filter(thing -> !thing.isEmpty()
+                                && question.terms().containsAll(thing)
+                                && best.terms().containsAll(thing))
+                        .isPresent();
     }
 
     private static boolean isTheAlternative(Question question, Candidate best, Candidate other) {

@@ -1,6 +1,7 @@
 package dev.darm.agent;
 
 import dev.darm.memory.claim.LongTermEntry.Standing;
+import dev.darm.memory.encoding.Ending;
 import dev.darm.memory.encoding.NumberedThings;
 import dev.darm.memory.encoding.Update;
 import dev.darm.memory.encoding.Whose;
@@ -85,7 +86,22 @@ final class Updates {
                                 || Update.tellsOfAChange(word.claim().text()))
                 .filter(later -> mayReplace(later.word, old))
                 .max(Comparator.comparingDouble(Later::likely))
-                .map(next -> latest(next.word).orElse(next.word));
+                .map(Later::word)
+                .or(() -> relapse(old))
+                .map(next -> latest(next).orElse(next));
+    }
+
+    /** The latest word that tells that what {@code word} calls mended is broken again. The question need not have led to it: "was fixed" has only taken the place of what it asks about. */
+    private Optional<Candidate> relapse(Candidate word) {
+        int old = words.indexOf(word);
+        return IntStream.range(0, old < 0 ? 0 : words.size())
+                .filter(later -> isLater(later, old))
+                .mapToObj(words::get)
+                .filter(later ->
+                        Ending.relapses(later.claim().text(), word.claim().text())
+                                && mayUpdate(later, word)
+                                && Dissent.mayCorrect(later, word))
+                .max(Comparator.comparing(Candidate::time));
     }
 
     /** The later words to read beside the first of {@code shown} that has some and was not read so. */

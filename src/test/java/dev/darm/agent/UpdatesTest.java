@@ -59,6 +59,18 @@ class UpdatesTest {
             ? Is Kai allergic to walnuts? | -
             ? How old is the user? | -
 
+            ~ The kitchen tap leaks.
+            ~ The kitchen tap was fixed.
+            - The kitchen tap leaks again.
+            ~ The lift is out of order.
+            ~ The lift was repaired.
+            - The lift is out of order again.
+            ~ The build is broken again.
+            - The build was fixed.
+            ? Does the kitchen tap leak? | again
+            ? Is the lift out of order? | again
+            ? Is the build broken? | fixed
+
             - User works at Nordwind.
             - User's husband started a new job at Südwerk.
             ? Where does the user work? | Nordwind

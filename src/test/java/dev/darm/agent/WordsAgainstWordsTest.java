@@ -106,6 +106,15 @@ class WordsAgainstWordsTest {
         assertThat(answer.toString()).contains(corrected ? "Mrs Brown" : "Mrs Adams");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Where is the ladder?", "Where is the ladder located?"})
+    void aWordThatAThingHasMovedAndTheDocumentAreBothShownWhicheverAnswers(String question) throws IOException {
+        agent.learn("plan.md", "# Plan\n\nA ladder is located outside the warden's office.\n\nBeans are sown in May.");
+        tell("pat", "The ladder has moved to the kitchen.");
+
+        assertThat(agent.ask(question).toString()).contains("warden's office", "to the kitchen");
+    }
+
     @Test
     void oneOnSomethingElseDoesNot() throws IOException {
         agent.close();

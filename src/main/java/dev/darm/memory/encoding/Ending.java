@@ -31,6 +31,12 @@ public final class Ending {
     private static final Pattern OPEN = Pattern.compile(WHO + "(?:still )?(?:open|pending|in progress|in review)()");
     private static final Pattern DONE =
             Pattern.compile(WHO + "(?:was |were |been |got )?(?:merged|closed|fixed|resolved|done|finished)()");
+    private static final Pattern MENDED = Pattern.compile(
+            WHO
+                    + "(?:was |were |been |got )?(?:fixed|repaired|mended|resolved|unblocked|back up|(?:works?|working|up) again)(?: now| today| yesterday)?()");
+    private static final Pattern RELAPSED = Pattern.compile(WHO
+            + "(?:leak(?:s|ing)?|drip(?:s|ping)?|fail(?:s|ed|ing)?|crash(?:es|ed|ing)?|hang(?:s|ing)?|broke|broken|(?:went |gone )?down|out of order|stuck|jammed|blocked|clogged|dead|offline"
+            + "|(?:not|stopped) working|do(?:es)? not work) again(?: now| today)?()");
     private static final Pattern LIKES = Pattern.compile(WHO + "(?:loves?|likes?|enjoys?) (.++)");
     private static final Pattern DISLIKES = Pattern.compile(WHO + "(?:hates?|dislikes?) (.++)");
 
@@ -104,6 +110,9 @@ public final class Ending {
 
     private static final Literals ANY_VERB = Literals.of(VERBS.toArray(String[]::new));
 
+    /** The same for {@link #RELAPSED} and {@link #MENDED}. */
+    private static final Literals OF_TROUBLE = Literals.of(" again", "repaired", "mended", "unblocked", "back up");
+
     /** Words by which a sentence tells of no state that holds. */
     private static final Pattern UNSURE = Pattern.compile(
             "\\b(?:not|no|never|\\w+n t|if|when|would|might|may|almost|stopped|quit|gave up|given up|started|again|resumed)\\b");
@@ -115,10 +124,17 @@ public final class Ending {
         return mayEnd(later)
                 && (endsInAnyOrder(later, earlier)
                         || Offices.follows(Change.unlabelled(later), Change.unlabelled(earlier))
-                        || passedOn(plain(later), plain(earlier)));
+                        || passedOn(plain(later), plain(earlier))
+                        || relapses(later, earlier)
+                        || opposite(MENDED.matcher(plain(later)), RELAPSED.matcher(plain(earlier))));
     }
 
-    /** The same where nothing tells which was said first. An election or a sale may then be history. */
+    /** Whether {@code later} tells that a thing is broken again which {@code earlier} calls mended. */
+    public static boolean relapses(String later, String earlier) {
+        return later.contains(" again") && opposite(RELAPSED.matcher(plain(later)), MENDED.matcher(plain(earlier)));
+    }
+
+    /** As {@link #ends}, where nothing tells which was said first. An election or a sale may then be history. */
     public static boolean endsWhenever(String later, String earlier) {
         return mayEnd(later) && endsInAnyOrder(later, earlier);
     }
@@ -144,7 +160,11 @@ public final class Ending {
 
     /** Whether {@code sentence} has a verb by which it {@link #ends} anything at all. */
     public static boolean mayEnd(String sentence) {
-        return hasAVerb(sentence.toLowerCase(Locale.ROOT))
+        String lower = sentence.toLowerCase(Locale.ROOT);
+        return hasAVerb(lower)
+                || OF_TROUBLE.in(lower)
+                        && (RELAPSED.matcher(plain(lower)).matches()
+                                || MENDED.matcher(plain(lower)).matches())
                 || Offices.changes(Change.unlabelled(sentence))
                 || SelfCorrections.isOne(sentence);
     }
