@@ -424,7 +424,7 @@ class ConsoleIT {
                 "document.querySelector('#question').value = 'Where does it work?', document.querySelector('form.ask button').click()");
         shows(page, "Understood as: Where does the sweep", "Ask it as it stands");
         page.value("location.hash = '#documents'");
-        shows(page, "sweep.txt", "It takes the token of the nodes to feed files.");
+        shows(page, "sweep.txt", "To add files, log in with the token of the nodes.");
         click(page, "sweep.txt");
         shows(page, "It takes the token of the nodes to correct");
         page.value("sessionStorage.clear()");

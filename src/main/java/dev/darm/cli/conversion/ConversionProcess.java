@@ -79,6 +79,7 @@ final class ConversionProcess {
             case MAILBOX -> MailboxMarkdown.read(file, out);
             case JOPLIN -> JoplinNotes.read(file, limits, out);
             case EVERNOTE -> EvernoteNotes.read(file, out);
+            case MEDIAWIKI -> MediaWikiPages.read(file, out);
             case KEEP -> KeepNote.read(file, ZoneId.systemDefault(), out);
             case CLIPPINGS -> KindleClippings.read(file, out);
             case RICH_TEXT -> RichTextMarkdown.read(file, out);

@@ -58,9 +58,9 @@ final class EvernoteNotes {
         Map<String, String> note = new HashMap<>();
         List<String> tasks = new ArrayList<>();
         Attachments attachments = new Attachments();
-        while (nextChild()) {
+        while (XmlStream.nextChild(xml)) {
             String name = xml.getLocalName();
-            Map<String, String> fields = fields();
+            Map<String, String> fields = XmlStream.fields(xml, LONGEST);
             switch (name) {
                 case "task" ->
                     tasks.add(MarkdownText.task(
@@ -108,31 +108,6 @@ final class EvernoteNotes {
             return;
         }
         attachments.add(resource.getOrDefault("file-name", ""), bytes);
-    }
-
-    /** Goes to the next child of the element that is being read; false at its end. */
-    private boolean nextChild() throws XMLStreamException {
-        for (int event = xml.next(); event != XMLStreamConstants.END_ELEMENT; event = xml.next())
-            if (event == XMLStreamConstants.START_ELEMENT) return true;
-        return false;
-    }
-
-    /** Reads the element that has begun: its text and that of each within it, by their names. */
-    private Map<String, String> fields() throws XMLStreamException {
-        Map<String, String> fields = new HashMap<>();
-        StringBuilder text = new StringBuilder();
-        for (int depth = 1; depth > 0; ) {
-            int event = xml.next();
-            if (event == XMLStreamConstants.START_ELEMENT) {
-                depth++;
-                text.setLength(0);
-            } else if (event == XMLStreamConstants.END_ELEMENT) {
-                depth--;
-                fields.putIfAbsent(xml.getLocalName(), text.toString().strip());
-                text.setLength(0);
-            } else if (xml.isCharacters() && text.length() < LONGEST) text.append(xml.getText());
-        }
-        return fields;
     }
 
     private static String markdown(String content) {

@@ -25,6 +25,8 @@ public enum FileFormat {
     /** Notes as Joplin exports them in one file. */
     JOPLIN,
     EVERNOTE,
+    /** Pages as MediaWiki exports them in XML. */
+    MEDIAWIKI,
     /** One note of Google Keep in JSON. */
     KEEP,
     /** The marked passages of a Kindle. */
@@ -98,6 +100,7 @@ public enum FileFormat {
         if (text.startsWith("{\\rtf")) return Optional.of(RICH_TEXT);
         if (name.matches("(?:.*/)?[^./]+|.*\\.(?:txt|log)")
                 && PAGE.matcher(text).lookingAt()) return Optional.of(HTML);
+        if (!name.endsWith(".md") && MediaWikiPages.looksLikeThem(text)) return Optional.of(MEDIAWIKI);
         // geneticists have another format with the ending of vCard
         if (!name.endsWith(".md") && CARD.matcher(text).lookingAt()) return Optional.of(CONTACTS);
         if (name.endsWith(".txt") && KindleClippings.looksLikeThem(text)) return Optional.of(CLIPPINGS);

@@ -4,6 +4,7 @@ import dev.darm.memory.encoding.TableGrid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,8 @@ final class HtmlTable {
 
     /** Code, the name of a channel or a user, or six words and more. */
     private static final Pattern NO_HEAD = Pattern.compile("`.++|\\\\?[#@]\\p{L}\\S*+|\\S++ (?:\\S++ ){4,}+\\S++");
+
+    private static final Pattern YEAR_AND_NAME = Pattern.compile("\\b(?:19|20)\\d\\d (\\p{Lu}\\p{Ll}++)");
 
     private final HtmlMarkdown writing;
     private final Element table;
@@ -121,7 +124,19 @@ final class HtmlTable {
         Row first = rows.getFirst();
         return !first.head()
                 && table.selectFirst("tr:first-child > td:last-child:is(.bold, :has(b, strong))") == null
-                && NO_HEAD.matcher(first.cells().getLast()).matches();
+                && (NO_HEAD.matcher(first.cells().getLast()).matches() || isLikeThoseBelow(rows));
+    }
+
+    /** Whether the last cell of the first row is a year and a name, and most cells below it have another year before that name: "2022 Skiff" above "2019 Skiff". */
+    private static boolean isLikeThoseBelow(List<Row> rows) {
+        Matcher first = YEAR_AND_NAME.matcher(rows.getFirst().cells().getLast());
+        if (rows.size() < 3 || !first.matches()) return false;
+        long alike = rows.stream()
+                .skip(1)
+                .map(row -> YEAR_AND_NAME.matcher(row.cells().getLast()))
+                .filter(below -> below.find() && below.group(1).equals(first.group(1)))
+                .count();
+        return 2 * alike >= rows.size();
     }
 
     /** Whether the heads begin the rows, and so no row names the columns; above an empty corner the first one does. */

@@ -17,6 +17,9 @@ record Omission(Kind kind, String which) implements Converted {
         CHART("slide's chart", "slides' charts"),
         DISCARDED_MAIL("mail that is spam, a draft or deleted", "mails that are spam, drafts or deleted"),
         DELETED_NOTE("note that was deleted", "notes that were deleted"),
+        WIKI_PAGE(
+                "page of talk, of a user or of the wiki's machinery",
+                "pages of talk, of users or of the wiki's machinery"),
         ATTACHMENT("attachment", "attachments");
 
         private final String one;

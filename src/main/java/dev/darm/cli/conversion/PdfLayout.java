@@ -60,6 +60,7 @@ final class PdfLayout {
 
     private final List<PdfLine> lines;
     private final double bodySize;
+    private final PdfLetters letters = new PdfLetters();
     private final double usualGap;
     private final double rightEdge;
     private final List<Double> headingSizes;
@@ -387,9 +388,10 @@ final class PdfLayout {
         if (!pairs.isEmpty()) return;
         String text = lines.get(i).text();
         boolean bullet = BULLET.matcher(text).find();
-        boolean number = !bullet
-                && NUMBERED.matcher(text).find()
-                && (open.isEmpty() || breaks(i) || !mark.isEmpty() && !goesOnWithANumber(i));
+        boolean number = letters.begins(text, i > 0 ? before(i).text() : "")
+                || !bullet
+                        && NUMBERED.matcher(text).find()
+                        && (open.isEmpty() || breaks(i) || !mark.isEmpty() && !goesOnWithANumber(i));
         if (bullet || number || open.isEmpty() || breaks(i)) {
             if (bullet || number || !continuesOverPage(i)) close();
         }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public record SourceRef(String uri, int line, Hash passage) implements Canonical, Comparable<SourceRef> {
 
     private static final Pattern CONVERTED = Pattern.compile(
-            "(?i)\\.(?:x?html?|pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|jex|enex|ics|vcf|srt|vtt|ipynb)(?:$|#)");
+            "(?i)\\.(?:x?html?|pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|jex|enex|ics|vcf|srt|vtt|ipynb)(?:$|#)|\\.xml#(?!part-)");
 
     private static final Pattern PAGED = Pattern.compile("(?i)\\.(?:pdf|ppt[xm]|ppsx|odp)(?:$|#)");
 

@@ -14,6 +14,7 @@ final class Abbreviations {
     private static final BeforeAPoint WITHIN = BeforeAPoint.of(13, START + """
             (?:mtl|jährl|wöchentl|tägl|[Ll]t|[Gg]em|abzgl|zuzügl|einschl|ausschl|entspr|voraussichtl|gesetzl|schriftl|stellv|[Ss]tv|ordentl|allg|(?<!\\d )dt|Dres|Hrn?|Fam|Dipl|Ing|Hbf\
             |Mmes?|Mlle|MM|[Aa]pprox|[Ee]nv|[Bb]d|[Aa]v|[Aa]prox|Sra?s?|Srta|Sres|Dra|Dña|Avda|Ud|Uds|Lic|Excm[oa]|Ilm[oa]\
+            |o\\.a|[Bb]ijv|d\\.w\\.z|m\\.b\\.[tv]|t\\.[abo]\\.v|t\\.w|i\\.[cpsv]\\.[mv]|n\\.a\\.v|m\\.[iu]\\.v|[Dd]hr|[Mm]evr|[Mm]w|drs|zgn|Sig|[Ss]ig\\.ra|[Dd]ott|[Dd]ott\\.ssa|[Aa]vv\
             |i\\. ?H\\. ?v|i\\. ?S\\. ?[dv]|i\\. ?V\\. ?m|i\\. ?A|p\\. ?e[xj]|c\\.-à-d|EE(?=\\. UU))\\.(?= [\\p{Lu}\\d(„«"])""");
 
     /** Those that are words too, or end a sentence as units and days do. */

@@ -35,6 +35,9 @@ final class CopiedChat {
     /** Somebody answers within so many minutes; the entries of a day lie further apart. */
     private static final int SOONEST_MINUTES_MAX = 15;
 
+    /** In messages. */
+    private static final int LONG_TALK = 40;
+
     private static final int MOST_BADGES = 3;
     private static final int LONGEST_HEAD = 120;
 
@@ -214,7 +217,8 @@ final class CopiedChat {
         return isAnswered()
                 && 2 * things <= heads.size()
                 && people() < heads.size()
-                && 3 * personal >= heads.size()
+                // a long talk has many short messages; a timetable of that length has hardly any such word
+                && (heads.size() < LONG_TALK ? 3 : 8) * personal >= heads.size()
                 && 4 * round <= 3 * heads.size();
     }
 
@@ -254,15 +258,19 @@ final class CopiedChat {
     }
 
     private List<Passage> passages(String uri) {
-        List<String> preamble = lines.subList(0, heads.getFirst().from());
-        List<Passage> passages = new ArrayList<>(PlainPassages.of(uri, preamble));
+        List<String> preamble =
+                new ArrayList<>(lines.subList(0, heads.getFirst().from()));
         ChatPassages reader = ChatPassages.ofMessages(uri);
         boolean dayFirst = isDayFirst();
         // the day in the file's name is that of all messages only where the chat names no other
         Optional<LocalDate> day = NoteDate.named(uri)
                 .filter(_ -> heads.stream().allMatch(head -> head.time().group("day") == null));
         for (int at = 0; at < preamble.size(); at++)
-            if (DIVIDER.matcher(line(at)).matches()) day = inWords(line(at));
+            if (DIVIDER.matcher(line(at)).matches()) {
+                day = inWords(line(at));
+                preamble.set(at, "");
+            }
+        List<Passage> passages = new ArrayList<>(PlainPassages.of(uri, preamble));
         boolean divided = false;
         for (int number = 0; number < heads.size(); number++) {
             Head head = heads.get(number);

@@ -149,6 +149,9 @@ public final class DocumentReader {
     private static Reading read(String uri, List<String> lines, Instant time, Format found, boolean named) {
         return switch (found) {
             case MARKDOWN, ASCIIDOC, ORG, WIKI, JIRA, TWIKI, LATEX -> {
+                Optional<List<Passage>> chat =
+                        found == Format.MARKDOWN ? MarkdownChat.read(uri, lines) : Optional.empty();
+                if (chat.isPresent()) yield prose(uri, chat.get(), lines, time);
                 List<String> markdown = Signatures.stated(found.asMarkdown(MergeMarks.without(lines)));
                 NoteDate stated = new NoteDate(
                         found == Format.ASCIIDOC ? HeadFields.dayOfAsciiDoc(lines) : Optional.empty(), false);

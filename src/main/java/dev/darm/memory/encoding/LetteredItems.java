@@ -35,13 +35,16 @@ final class LetteredItems {
             if (!fence.isEmpty()) continue;
             List<Integer> items = items(lines, at);
             if (items.size() < 2 || !isLedIn(lines, at) || runsIntoProse(lines, items.getLast())) continue;
+            // they belong to the numbered clause that leads them in, though they stand at its margin
+            int within = BlockMarks.listMark(lines.get(BlockMarks.beforeBlank(lines, at)));
+            String indent = within > 0 && BlockMarks.indent(lines.get(at)) == 0 ? " ".repeat(within) : "${indent}";
             for (int item : items)
                 lines.set(
                         item,
                         ITEM.matcher(lines.get(item))
                                 .replaceFirst(mark -> mark.group("close").equals(".")
-                                        ? "${indent}- "
-                                        : "${indent}- ${open}${count}) "));
+                                        ? indent + "- "
+                                        : indent + "- ${open}${count}) "));
         }
     }
 

@@ -61,7 +61,8 @@ final class OuterItems {
             if (!words.endsWith(":") || words.length() <= Place.LONGEST_PART + 1) continue;
             List<Item> fragments = fragmentsBelow(blocks, at);
             String joined = fragments.stream()
-                    .map(item -> InnerPoints.joined(item.text().toString()))
+                    .map(item -> item.text().toString())
+                    .map(item -> InnerPoints.joined(Suppositions.condition(item).orElse(item)))
                     .collect(Collectors.joining("; "));
             if (fragments.isEmpty() || words.length() + joined.length() >= Claim.MAX_CHARS) continue;
             lines.set(lastLine(lead), lines.get(lastLine(lead)).stripTrailing() + " " + joined);
@@ -72,7 +73,7 @@ final class OuterItems {
         return text.equals(passage.text().stripTrailing()) ? passage : passage.withText(text);
     }
 
-    /** The items below that at {@code at}, where all are fragments without items of their own; else none. */
+    /** The items below that at {@code at}, where all are fragments or conditions without items of their own; else none. */
     private static List<Item> fragmentsBelow(List<Block> blocks, int at) {
         String lead = ((Item) blocks.get(at)).text().toString();
         List<Item> below = new ArrayList<>();
@@ -81,6 +82,7 @@ final class OuterItems {
             String words = item.text().toString();
             if (!item.parents().getLast().equals(lead)
                     || !ClaimExtractor.isFragment(item, true)
+                            && Suppositions.condition(words).isEmpty()
                     || words.endsWith("?")
                     || words.equals(NoteMarks.WORDLESS)) return List.of();
             below.add(item);

@@ -35,6 +35,8 @@ final class Suppositions {
     private static final Pattern CASE =
             Pattern.compile("(\\*\\*|__)(?:If|Unless|Wenn|Falls|Si) [^*_.?!:]{3,76}:?\\1:?\\s*+");
 
+    private static final Pattern MARKED = Pattern.compile("(?:Condition|Bedingung|Condici\u00F3n): ");
+
     private Suppositions() {}
 
     /** Changes those of {@code lines} from the index {@code from} on. */
@@ -52,6 +54,14 @@ final class Suppositions {
             else if (CASE.matcher(line).matches()) before(nameOfCase(line), lines, items(lines, first));
             else Denials.mark(lines, at, items(lines, first));
         }
+    }
+
+    /** The words of an {@code item} that was marked as a condition, without that mark and its full stop; empty for any other. */
+    static Optional<String> condition(String item) {
+        Matcher marked = MARKED.matcher(item);
+        return marked.lookingAt()
+                ? Optional.of(Texts.withoutClosing(item.substring(marked.end()), ".;"))
+                : Optional.empty();
     }
 
     /** A line without its markup, and without the mark of an item. */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The text of MediaWiki as Markdown, line by line, so that numbers hold: headings, lists, tables, code, links and the fields of an infobox. Pictures and references are left out, and so are most {@linkplain WikiTemplates templates}. */
-final class WikiText {
+public final class WikiText {
 
     /** A longer line is taken as it is. */
     private static final int LONGEST_LINE = 5000;
@@ -75,7 +75,7 @@ final class WikiText {
     }
 
     /** {@code lines} as Markdown, as many as they are. */
-    static List<String> asMarkdown(List<String> lines) {
+    public static List<String> asMarkdown(List<String> lines) {
         WikiText reading = new WikiText(lines);
         while (reading.plain.size() < lines.size()) reading.block(reading.plain.size());
         return reading.plain;

@@ -262,7 +262,7 @@ const BATCH = 1_000_000;
 /** The documents in a file, and in words what it holds beside them. What may be more than plain text is read by the node, which knows the formats. */
 async function documentsIn(file) {
   const start = await file.slice(0, 8192).text();
-  if (/\.(pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|jex|enex|ics|vcf|srt|vtt|ipynb|x?html?|json)$/i.test(file.name) || /^(%PDF-|From |\{\\rtf)/.test(start) || /^((Received|Message-ID|MIME-Version):|={10}\r?$)/im.test(start)) {
+  if (/\.(pdf|doc[xm]|xls[xm]|ppt[xm]|ppsx|od[stp]|rtf|epub|eml|mbox|jex|enex|ics|vcf|srt|vtt|ipynb|x?html?|json)$/i.test(file.name) || /^(%PDF-|From |\{\\rtf|\s*(<\?xml[^>]*>\s*)?<mediawiki)/.test(start) || /^((Received|Message-ID|MIME-Version):|={10}\r?$)/im.test(start)) {
     if (file.size > LARGEST_FILE) throw new Error(`It has ${bytes(file.size)}, more than a node reads: feed it with ./darm ingest.`);
     const converted = await call("convert?" + query({ name: file.name }), file);
     if (converted.documents.length) return converted;
@@ -324,7 +324,7 @@ async function documentsView(main) {
     return taken;
   });
   main.replaceChildren(h("section", {}, h("h1", {}, "Documents"), note,
-    speaker() ? h("p", { class: "dim small" }, "It takes the token of the nodes to feed files.") : drop, fed), exportSection(() => documents()), list);
+    speaker() ? h("p", { class: "dim small" }, "Your login is for notes. To add files, log in with the token of the nodes.") : drop, fed), exportSection(() => documents()), list);
 
   /** Feeds the documents of one name and shows what becomes of them; whether they were taken. */
   const take = async (uri, content, known) => {

@@ -372,6 +372,45 @@ class EverydayFormatsTest {
     }
 
     @Test
+    void eachPageOfAnExportOfMediaWikiIsATextAsItsLatestRevisionHasIt() throws Exception {
+        String revision = "<revision><timestamp>%s</timestamp><comment>typo</comment><text>%s</text></revision>";
+        Path export = Files.writeString(
+                folder.resolve("wiki.xml"),
+                "<?xml version='1.0'?>\n<mediawiki xmlns='http://www.mediawiki.org/xml/export-0.3/'><siteinfo><namespaces>"
+                        + "<namespace key='0'/><namespace key='1'>Diskussion</namespace></namespaces></siteinfo>"
+                        + "<page><title>Tools: Lathe</title>"
+                        + revision.formatted(
+                                "2026-05-01T10:00:00Z",
+                                "== Use ==\nThe '''lathe''' stands in the [[Shed|shed]].&lt;ref&gt;Ann&lt;/ref&gt;")
+                        + revision.formatted("2026-01-01T10:00:00Z", "The lathe stands in the hall.")
+                        + "</page><page><title>Lathe</title>"
+                        + revision.formatted("", "#REDIRECT [[Tools: Lathe]]\n[[Category:Tools]]")
+                        + "</page><page><title>Diskussion:Lathe</title>" + revision.formatted("", "It should be sold.")
+                        + "</page><page><title>Template:Box</title><ns>10</ns>" + revision.formatted("", "A box.")
+                        + "</page></mediawiki>");
+
+        assertThat(SampleFiles.texts(export, format(export), ConversionLimits.DEFAULT))
+                .containsExactly(new ConvertedText(
+                        "#Tools: Lathe",
+                        true,
+                        "---\ntitle: 'Tools: Lathe'\n---\n\n## Use\nThe lathe stands in the shed."));
+        assertThat(SampleFiles.pieces(export, format(export), ConversionLimits.DEFAULT, Omission.class))
+                .extracting(Omission::which)
+                .containsExactly("Diskussion:Lathe", "Template:Box");
+    }
+
+    @Test
+    void aFirstRowThatIsWordedLikeTheOthersIsNoHead() throws Exception {
+        String rows = "<tr><td>Otter</td><td>2019 Skiff</td></tr><tr><td>Tern</td><td>2016 Skiff</td></tr></table>";
+
+        assertThat(claims(text("a.html", "<table><tr><td>Heron</td><td>2022 Skiff</td></tr>" + rows)))
+                .hasSize(3)
+                .noneMatch(claim -> claim.contains("Heron") && claim.contains("Otter"));
+        assertThat(claims(text("a.html", "<table><tr><td>Boat</td><td>Skiff</td></tr>" + rows)))
+                .hasSize(2);
+    }
+
+    @Test
     void theWayBackFromAFootnoteIsNoPartOfIt() throws Exception {
         assertThat(text(
                         "a.html",

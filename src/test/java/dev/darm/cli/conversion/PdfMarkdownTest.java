@@ -153,6 +153,27 @@ class PdfMarkdownTest {
     }
 
     @Test
+    void letteredItemsStayApartAndWithTheClauseThatLeadsThemIn() throws Exception {
+        try (PDDocument document = new PDDocument()) {
+            page(
+                    document,
+                    1,
+                    List.of(
+                            body(
+                                    "1. A meeting has its quorum at any time if either of the following conditions is met:"),
+                            body("a. 15 members of the club are in the room of the meeting at its start"),
+                            body("b. Half of those who have rowed within the year have sent a proxy to it"),
+                            body("2. The chair of a meeting is the president, who has taken the vitamin"),
+                            body("d. Nobody else may be.")));
+
+            assertThat(EverydayFormatsTest.claims(SampleFiles.text(save(document, "a.pdf"), FileFormat.PDF)))
+                    .anyMatch(claim -> claim.matches(
+                            "A meeting has its quorum .* is met: 15 members .*; Half of those .* to it\\.?"))
+                    .anyMatch(claim -> claim.contains("vitamin d."));
+        }
+    }
+
+    @Test
     void aClaimIsOnThePageOnWhichItBegins() throws Exception {
         try (PDDocument document = new PDDocument()) {
             page(

@@ -16,6 +16,7 @@ class AbbreviationsTest {
                 "Die Regatta beginnt lt. Ausschreibung am Sa. 9 Uhr.",
                 "Das Bootshaus gehört dem Kanuverband Nord e. V. (Kiel) und der Stadt.",
                 "Den Schlüssel haben der 1. Vorsitzende, 2. Vorsitzende und der Bootswart.",
+                "De nieuwe server van de club heeft o.a. 40 TB aan opslag en staat bij dhr. Visser.",
                 "La réunion dure env. 2 heures selon l'art. 7 du règlement de Mme. Durand.",
                 "La cuota es de aprox. 20 euros según el art. 5 y se paga a la Sra. López."
             })

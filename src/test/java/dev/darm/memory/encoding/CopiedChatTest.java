@@ -159,4 +159,43 @@ class CopiedChatTest {
                 .hasSize(3)
                 .noneMatch(claim -> claim.contains("hunter"));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "**%s** <span style=\"color: grey\">10:%d:05 UTC</span>\n",
+                "**%s** (2026-03-04 10:%d)",
+                "**%s** \u2014 _10:%d AM_"
+            })
+    void aChatInMarkdownHasItsAuthorsToo(String head) {
+        assertThat(ReadClaims.texts(
+                        "chat.md", "### Wed, Mar 4th, 2026\n\n" + chat(head).replace("backup", "**backup**")))
+                .containsExactly(
+                        "Ivo Renshaw: I moved the backup.",
+                        "mila_b: Thanks. The key is with me.",
+                        "Ivo Renshaw: I will order a switch.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "## Result\n\n",
+                "## Decisions of 5 March 2026\n\n",
+                "Result\n------\n\n",
+                "---\n\n",
+                "**Una** 10:44 AM (edited)\n",
+                "**Una** 10:44 AM\n> "
+            })
+    void whatFollowsAChatIsNotTheWordOfWhoSpokeLast(String before) {
+        assertThat(ReadClaims.texts("a.md", chat("**%s** 10:%d AM") + "\n" + before + "The switch costs 40 euros.\n"))
+                .noneMatch(claim -> claim.matches("(?:Ivo Renshaw|Una): .*40 euros.*"));
+    }
+
+    @Test
+    void aChatBelowATitleKeepsIt() {
+        List<String> lines =
+                ("# An invented example\n\n" + chat("**%s** 10:%d AM")).lines().toList();
+
+        assertThat(MarkdownChat.read("a.md", lines)).isEmpty();
+    }
 }
