@@ -1,6 +1,7 @@
 package dev.darm.cli.deployment;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -62,7 +63,8 @@ public final class CommandSilence {
         Long launched = Long.getLong("darm.launched");
         if (launched != null)
             OF_THIS_PROCESS.silentFor(Duration.between(Instant.ofEpochSecond(launched), Instant.now()));
-        PrintStream errors = System.err;
+        // as all else that commands print, whatever the locale
+        PrintStream errors = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         System.setOut(OF_THIS_PROCESS.heard(System.out));
         System.setErr(OF_THIS_PROCESS.heard(System.err));
         // the launcher gives signs of life until it sees a thread of this name
