@@ -87,7 +87,7 @@ public final class LedgerCore {
     private final Lull lull = new Lull();
     private final SortedSet<String> answered = new TreeSet<>();
     private SortedSet<String> connected = Collections.emptySortedSet();
-    private final Regossip regossip = new Regossip();
+    private final Regossip regossip;
     private ChainState state;
     private Effects<LedgerEntry, ConsensusInput<Block>, Said> effects = new Effects<>();
 
@@ -114,6 +114,7 @@ public final class LedgerCore {
         this.nonces = nonces;
         this.following = new Following(new Taking(), new ChainVerifier(genesis, rules, settings.trusted()), settings);
         this.rejoining = new Rejoining(node, following.catchUp());
+        this.regossip = new Regossip(node);
         this.hearing = new Hearing(genesis);
         this.mempool = new Mempool(settings.mempool());
         this.values = new BlockValues(state, rules, mempool::waits, settings.clockDrift());
@@ -276,8 +277,10 @@ public final class LedgerCore {
         following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
         // what found the mempool full, or was dropped from it, is brought again
         accused.values().forEach(evidence -> mempool.add(evidence.payload()));
-        List<Payload> again = regossip.due(mempool, settings.blockBytes());
-        if (!again.isEmpty()) toValidators(new PeerMessage.Gossip(node, again));
+        TreeSet<String> seated = new TreeSet<>();
+        for (ValidatorSet.Member member : validators().members()) seated.add(member.name());
+        seated.retainAll(connected);
+        regossip.tick(mempool, settings.blockBytes(), seated, (to, all) -> to(to, new PeerMessage.Gossip(node, all)));
         if (consensus.isPresent() || tip().height() < reachedAtTick) following.askForBlocks();
         reachedAtTick = following.catchUp().highest();
         return done(now);

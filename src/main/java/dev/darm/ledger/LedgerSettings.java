@@ -13,7 +13,7 @@ import java.util.Optional;
  * The keys {@code darm.ledger.*}; {@code reference.conf} has the unit, the range and the reason of each.
  *
  * @param timeouts how long a round waits
- * @param gossipInterval how often waiting payloads and the chain's height are told to the other nodes
+ * @param gossipInterval how often the chain's height is told to the other nodes, and the shortest pause before a waiting payload is told again
  * @param blockPayloads payloads in a block that this node proposes
  * @param blockBytes bytes of content in a block that this node proposes
  * @param mempool bounds of what waits

@@ -70,6 +70,8 @@ public final class Mempool {
     /** Adds a payload that the node {@code from} told of. No other node gets more room than it leaves, so none can keep out the rest. */
     Added add(Payload payload, String from) {
         Hash hash = payload.hash();
+        // who submits it here is promised that this node keeps at it, though another has told of it first
+        if (from.equals(OWN)) release(hash, payload.size());
         if (knows(hash)) return Added.KNOWN;
         if (waiting.size() >= limits.payloads() || bytes + payload.size() > limits.bytes()) return Added.FULL;
         if (!from.equals(OWN)) {
@@ -97,7 +99,7 @@ public final class Mempool {
 
     /** The same of those that were submitted here. */
     List<Payload> firstOwn(int maxPayloads, long maxBytes) {
-        return first(maxPayloads, maxBytes, hash -> !charged.containsKey(hash));
+        return first(maxPayloads, maxBytes, this::isOwn);
     }
 
     private List<Payload> first(int maxPayloads, long maxBytes, Predicate<Hash> wanted) {
@@ -131,10 +133,20 @@ public final class Mempool {
         Payload waited = waiting.remove(hash);
         if (waited == null) return;
         bytes -= waited.size();
+        release(hash, waited.size());
+    }
+
+    /** It counts no longer among what another node has told of. */
+    private void release(Hash hash, long size) {
         Share share = charged.remove(hash);
         if (share == null) return;
         share.payloads--;
-        share.bytes -= waited.size();
+        share.bytes -= size;
+    }
+
+    /** Whether the waiting payload of this hash was submitted here. */
+    boolean isOwn(Hash hash) {
+        return !charged.containsKey(hash);
     }
 
     /** Whether a payload of this hash waits. */

@@ -2,13 +2,16 @@ package dev.darm.ledger;
 
 import dev.darm.ledger.block.Payload;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
 /**
  * The payloads that a node tells the validators again, for a message may be lost. Mostly they wait because the validators are busy, and telling them makes those busier:
- * where each of thirteen told all others of a block's worth at every tick, they did nothing else any more. So a node repeats its own payloads, ever more seldom; and of
- * those of others, whose node may be gone, only the oldest, which is enough to make every validator begin a height.
+ * where each of thirteen told all others of a block's worth at every tick, they did nothing else any more. So a node repeats its own payloads, ever more seldom. Of
+ * those of others, whose node may be gone, it tells all validators the oldest, which makes them begin a height, and one in turn the rest, which may wait behind one that
+ * the others refuse.
  */
 final class Regossip {
 
@@ -38,21 +41,35 @@ final class Regossip {
     private final Wait own = new Wait();
     private final Wait any = new Wait();
 
-    /** To be called at each tick: what to tell now, at most {@code mostBytes} of content; mostly nothing. */
-    List<Payload> due(Mempool mempool, long mostBytes) {
-        List<Payload> submitted = mempool.firstOwn(MOST_PAYLOADS, mostBytes);
-        List<Payload> oldest = mempool.first(1, mostBytes);
-        boolean anyDue = any.isDue(oldest) && any.ticks >= LEFT_TO_ITS_NODE;
-        boolean ownDue = own.isDue(submitted);
-        if (!anyDue || submitted.containsAll(oldest)) return ownDue ? submitted : List.of();
-        if (!ownDue) return oldest;
-        long room = mostBytes - oldest.getFirst().size();
-        return Stream.concat(oldest.stream(), mempool.firstOwn(MOST_PAYLOADS - 1, room).stream())
-                .toList();
+    /** Who was last told of all that waits. */
+    private String toldLast;
+
+    /** @param node its name, behind which its turns begin, so that not all tell the same one */
+    Regossip(String node) {
+        this.toldLast = node;
     }
 
-    /** A node has come into reach, and has heard nothing yet. */
+    /**
+     * To be called at each tick; mostly it tells nothing.
+     *
+     * @param mostBytes of content in one message
+     * @param validators the others that are in reach
+     */
+    void tick(
+            Mempool mempool, long mostBytes, NavigableSet<String> validators, BiConsumer<String, List<Payload>> tell) {
+        List<Payload> submitted = mempool.firstOwn(MOST_PAYLOADS, mostBytes);
+        if (own.isDue(submitted)) validators.forEach(one -> tell.accept(one, submitted));
+        List<Payload> waiting = mempool.first(MOST_PAYLOADS, mostBytes);
+        if (!any.isDue(waiting) || any.ticks < LEFT_TO_ITS_NODE || validators.isEmpty()) return;
+        List<Payload> ofOthers =
+                waiting.stream().filter(one -> !mempool.isOwn(one.hash())).toList();
+        if (ofOthers.isEmpty()) return;
+        toldLast = Objects.requireNonNullElse(validators.higher(toldLast), validators.getFirst());
+        for (String one : validators) tell.accept(one, one.equals(toldLast) ? ofOthers : List.of(ofOthers.getFirst()));
+    }
+
+    /** A node has come into reach, and has heard nothing yet. One that comes and goes all the time does not keep the pauses at their shortest. */
     void metAnother() {
-        own.ticks = 0;
+        if (own.ticks >= LONGEST_PAUSE) own.ticks = 0;
     }
 }

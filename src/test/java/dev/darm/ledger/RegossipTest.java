@@ -7,21 +7,29 @@ import dev.darm.ledger.block.Payload;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RegossipTest {
 
     private static final Payload OWN = payload("own");
     private static final Payload FIRST = payload("first of beta");
+    private static final Payload SECOND = payload("second of beta");
 
     private final Mempool mempool = new Mempool(new Mempool.Limits(100, 100_000, 100));
-    private final Regossip regossip = new Regossip();
+    private final Regossip regossip = new Regossip("c");
 
-    /** By the number of the tick, from 0. */
-    private Map<Integer, List<Payload>> toldIn(int ticks) {
-        Map<Integer, List<Payload>> told = new TreeMap<>();
-        for (int tick = 0; tick < ticks; tick++) told.put(tick, regossip.due(mempool, 100_000));
-        told.values().removeIf(List::isEmpty);
+    /** By the number of the tick, from 0, and the validator, such as "4a". */
+    private Map<String, List<Payload>> toldIn(int ticks, String... validators) {
+        Map<String, List<Payload>> told = new TreeMap<>();
+        for (int tick = 0; tick < ticks; tick++) {
+            String now = Integer.toString(tick);
+            regossip.tick(
+                    mempool,
+                    100_000,
+                    new TreeSet<>(List.of(validators)),
+                    (to, payloads) -> told.put(now + to, payloads));
+        }
         return told;
     }
 
@@ -29,24 +37,33 @@ class RegossipTest {
     void ownPayloadsAreToldEverMoreSeldomAndSoonToANodeThatComes() {
         mempool.add(OWN);
 
-        assertThat(toldIn(26).keySet()).containsExactly(1, 2, 4, 8, 16, 24);
+        assertThat(toldIn(26, "a")).containsOnlyKeys("1a", "2a", "4a", "8a", "16a", "24a");
         regossip.metAnother();
-        assertThat(toldIn(1)).containsEntry(0, List.of(OWN));
+        assertThat(toldIn(1, "a")).containsEntry("0a", List.of(OWN));
     }
 
     @Test
-    void ofThoseOfOthersOnlyTheOldestIsToldAndLater() {
+    void ofThoseOfOthersAllHearTheOldestAndOneInTurnTheRest() {
         mempool.add(FIRST, "beta");
-        mempool.add(payload("second of beta"), "beta");
+        mempool.add(SECOND, "beta");
 
-        assertThat(toldIn(10)).isEqualTo(Map.of(4, List.of(FIRST), 8, List.of(FIRST)));
+        assertThat(toldIn(10, "a", "d"))
+                .isEqualTo(Map.of(
+                        "4a",
+                        List.of(FIRST),
+                        "4d",
+                        List.of(FIRST, SECOND),
+                        "8a",
+                        List.of(FIRST, SECOND),
+                        "8d",
+                        List.of(FIRST)));
     }
 
     @Test
-    void theOldestIsToldThoughOwnOnesAreDueAtTheSameTicks() {
+    void oneThatIsSubmittedHereAfterAnotherToldOfItIsAnOwnOne() {
         mempool.add(FIRST, "beta");
-        mempool.add(OWN);
+        mempool.add(FIRST);
 
-        assertThat(toldIn(10).values()).anyMatch(told -> told.contains(FIRST)).anyMatch(told -> told.contains(OWN));
+        assertThat(toldIn(2, "a")).containsEntry("1a", List.of(FIRST));
     }
 }
