@@ -294,7 +294,9 @@ class StudyTest {
         fed.receiveMessage(WHILE);
 
         TestProbe<LibraryMessage.Found> found = world.kit.createTestProbe(LibraryMessage.Found.class);
-        document.passages().forEach(passage -> library.tell(new Library.FetchPassage(passage.hash(), found.getRef())));
+        document.passages()
+                .forEach(passage ->
+                        library.tell(new Library.FetchPassage(passage.uri(), passage.hash(), found.getRef())));
 
         assertThat(found.receiveSeveralMessages(document.passages().size(), WHILE))
                 .extracting(one -> one.passage().orElseThrow())

@@ -76,7 +76,7 @@ final class DocumentViews {
         return this.<Library.Current>look(ref -> new Library.CurrentVersion(uri, ref))
                 .thenCompose(current -> current.content().isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : fetch(current.content().get()));
+                        : fetch(uri, current.content().get()));
     }
 
     /** The same where it comes at once. */
@@ -84,7 +84,7 @@ final class DocumentViews {
         return glance(uri).thenCompose(current -> {
             if (current.content().isEmpty()) return CompletableFuture.completedStage(Optional.empty());
             CompletableFuture<Optional<Document>> soon = new CompletableFuture<>();
-            fetch(current.content().get()).thenAccept(soon::complete);
+            fetch(uri, current.content().get()).thenAccept(soon::complete);
             if (soon.isDone()) return soon;
             Cancellable timer = system.scheduler()
                     .scheduleOnce(MOMENT, () -> soon.complete(Optional.empty()), system.executionContext());
@@ -103,14 +103,14 @@ final class DocumentViews {
                         .filter(any -> current.replaces()
                                 || learned.isPresent()
                                         && current.at().orElseThrow().isAfter(learned.get()))
-                        .map(this::fetch)
+                        .map(content -> fetch(uri, content))
                         .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
-    private CompletionStage<Optional<Document>> fetch(Hash content) {
+    private CompletionStage<Optional<Document>> fetch(String uri, Hash content) {
         Optional<Document> atHand = cited.find(content);
         if (atHand.isPresent()) return CompletableFuture.completedStage(atHand);
-        return this.<LibraryMessage.Found>look(ref -> new Library.FetchDocument(content, ref))
+        return this.<LibraryMessage.Found>look(ref -> new Library.FetchDocument(uri, content, ref))
                 .thenApply(found -> {
                     found.document().ifPresent(document -> cited.keep(content, document));
                     return found.document();

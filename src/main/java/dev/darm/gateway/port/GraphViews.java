@@ -61,9 +61,9 @@ final class GraphViews {
 
     /** @param told more than {@code most} where not all are there */
     CompletionStage<GraphView> of(Library.Words told, int most) {
-        return Source.from(told.words().values())
+        return Source.from(told.words().entrySet())
                 .take(most)
-                .mapAsync(inFlight, memory::document)
+                .mapAsync(inFlight, word -> memory.document(word.getKey(), word.getValue()))
                 .runFold(new ToldGraph(), ToldGraph::take, system)
                 .thenCompose(graph -> memory.entries(graph.claims())
                         .thenCompose(entries -> known(graph, entries))

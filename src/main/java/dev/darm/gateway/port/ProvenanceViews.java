@@ -337,9 +337,9 @@ final class ProvenanceViews implements ProvenancePort {
                         new GraphViews(this, conflicts, asker, settings.documentsInFlight(), system).of(told, most));
     }
 
-    CompletionStage<Optional<Document>> document(Hash content) {
+    CompletionStage<Optional<Document>> document(String uri, Hash content) {
         return this.<Library.Command, LibraryMessage.Found>look(
-                        rooms.library(), ref -> new Library.FetchDocument(content, ref))
+                        rooms.library(), ref -> new Library.FetchDocument(uri, content, ref))
                 .thenApply(LibraryMessage.Found::document);
     }
 

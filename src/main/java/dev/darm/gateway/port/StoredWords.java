@@ -194,7 +194,7 @@ final class StoredWords {
         Document nothing = nothing(source);
         return version(source)
                 .thenCompose(version -> version.filter(content -> !content.equals(nothing.content()))
-                        .map(content -> memory.document(content)
+                        .map(content -> memory.document(source, content)
                                 .thenApply(found -> found.orElseThrow(() -> outOfReach(source))))
                         .orElseGet(() -> CompletableFuture.completedStage(nothing)));
     }

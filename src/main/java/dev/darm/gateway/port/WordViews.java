@@ -233,7 +233,7 @@ final class WordViews {
                 .thenCompose(latest -> Source.from(latest.words().entrySet())
                         .takeWhile(other -> !other.getKey().equals(told.uri()))
                         .filterNot(other -> beside.test(other.getKey()))
-                        .mapAsync(inFlight, other -> memory.document(other.getValue()))
+                        .mapAsync(inFlight, other -> memory.document(other.getKey(), other.getValue()))
                         .mapConcat(found -> found.map(ToldWord::claimsOf).orElse(List.of()))
                         .filter(later -> claims.stream()
                                 .limit(MOST_COMPARED)
@@ -246,7 +246,7 @@ final class WordViews {
     /** The word as old as its {@code version}; but only what is told after it was forgotten brings a claim back. */
     private CompletionStage<ToldWord> again(
             Word word, ToldWord told, int turn, Hash version, Supplier<CompletionStage<ToldWord>> next) {
-        return memory.document(version)
+        return memory.document(told.uri(), version)
                 .thenCompose(found -> found.map(before -> kept.forgotten(before)
                                 .thenCompose(forgotten -> forgotten.isEmpty()
                                         ? CompletableFuture.completedStage(ToldWord.taken(word, before.time(), turn))
@@ -375,7 +375,7 @@ final class WordViews {
         return kept.latest(word.agent(), word.project().orElse(AgentSource.NONE), LATEST_WORDS)
                 .thenCompose(told -> Source.from(told.words().entrySet())
                         .filterNot(one -> beside.test(one.getKey()))
-                        .mapAsync(inFlight, one -> memory.document(one.getValue()))
+                        .mapAsync(inFlight, one -> memory.document(one.getKey(), one.getValue()))
                         .mapConcat(found -> found.stream().toList())
                         .runFold(corrected, (all, before) -> contradicted(before, claims, all), system));
     }

@@ -47,12 +47,19 @@ import java.util.stream.Collectors;
  */
 final class Judgement extends AbstractBehavior<Judgement.Command> {
 
+    /**
+     * In timeouts: so long it waits for passages while they keep coming, and then again for the verdicts. What it has asked for is done whether it waits or not, so to give up
+     * early on a busy node only has it all done once more.
+     */
+    static final int PATIENCE = 4;
+
     sealed interface Command {}
 
     private record PassageCame(Hash wanted, Optional<Passage> passage) implements Command {}
 
     private record DocumentCame(String uri, Optional<Document> document) implements Command {}
 
+    /** No passage has come for a timeout. */
     private record EvidenceLate() implements Command {}
 
     private record Judged(KnowledgeKeeper.Verdicts verdicts) implements Command {}
@@ -75,6 +82,7 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             ActorRef<BodyStore.Command> bodies,
             Duration timeout) {}
 
+    private final TimerScheduler<Command> timers;
     private final ConsolidatorOutput.Judge judge;
     private final Sources sources;
     private final ActorRef<ConsolidatorInput> replyTo;
@@ -106,11 +114,11 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             Sources sources,
             ActorRef<ConsolidatorInput> replyTo) {
         super(context);
+        this.timers = timers;
         this.judge = judge;
         this.sources = sources;
         this.replyTo = replyTo;
         timers.startSingleTimer(new EvidenceLate(), sources.timeout());
-        timers.startSingleTimer(new GiveUp(), sources.timeout().multipliedBy(3));
         fetch();
         sources.bodies()
                 .tell(new BodyStore.WhenForgotten(
@@ -127,17 +135,17 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
         WorldExtension.of(getContext().getSystem()).precedence().giveWay();
         return switch (command) {
             case PassageCame(Hash wanted, Optional<Passage> passage) -> {
+                // it is read already
+                if (!findings.isEmpty()) yield this;
                 reading.take(wanted, passage);
+                if (passage.isPresent()) timers.startSingleTimer(new EvidenceLate(), sources.timeout());
                 yield came();
             }
             case DocumentCame(String uri, Optional<Document> document) -> {
                 reading.take(uri, document);
                 yield came();
             }
-            case EvidenceLate() -> {
-                if (awaited == 0 || lookedAgain) yield this;
-                yield consulted();
-            }
+            case EvidenceLate() -> consulted();
             case Judged(KnowledgeKeeper.Verdicts(List<Verdict> found)) -> {
                 verdicts = Optional.of(found);
                 askForEntries(found);
@@ -157,25 +165,26 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
             }
             case Kept(BodyStore.Staged(Optional<String> failure)) ->
                 failure.map(this::fail).orElseGet(this::report);
-            case GiveUp() -> fail("no verdict within " + sources.timeout().multipliedBy(3));
+            case GiveUp() -> fail("no verdict within " + sources.timeout().multipliedBy(PATIENCE));
         };
     }
 
     private void fetch() {
-        TreeSet<Hash> passages = new TreeSet<>();
+        TreeMap<Hash, SourceRef> passages = new TreeMap<>();
         TreeSet<String> documents = new TreeSet<>();
         for (int i = 0; i < judge.disclosures().size(); i++)
             for (SourceRef source : body(i).sources()) {
                 if (kind(i) == NominationItem.Kind.RESOLVE) continue;
                 if (kind(i) == NominationItem.Kind.WITHDRAW) documents.add(source.uri());
-                else passages.add(source.passage());
+                else passages.putIfAbsent(source.passage(), source);
             }
         awaited = passages.size() + documents.size();
-        for (Hash wanted : passages)
+        for (SourceRef wanted : passages.values())
             getContext()
                     .pipeToSelf(
                             sources.passages().passage(wanted),
-                            (passage, failed) -> new PassageCame(wanted, failed == null ? passage : Optional.empty()));
+                            (passage, failed) ->
+                                    new PassageCame(wanted.passage(), failed == null ? passage : Optional.empty()));
         documents.forEach(this::fetchDocument);
         if (awaited == 0) consult();
     }
@@ -193,6 +202,8 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
     /** All the evidence that will come is here: reads it, and asks the graph and long-term memory about what it says. */
     private void consult() {
         awaited = 0;
+        timers.cancel(new EvidenceLate());
+        timers.startSingleTimer(new GiveUp(), sources.timeout().multipliedBy(PATIENCE));
         for (int i = 0; i < judge.disclosures().size(); i++) findings.add(read(i));
         sources.knowledge()
                 .keeper()

@@ -80,6 +80,11 @@ final class CurrentVersions {
                 .ifPresent(known -> keepers.put(known.uri(), node.intern()));
     }
 
+    /** A node that said that it keeps the newest version of {@code uri}; none where that lies here. */
+    Optional<String> keeper(String uri) {
+        return Optional.ofNullable(keepers.get(uri));
+    }
+
     /** {@code node} takes back all that it said; whether it had said anything. */
     boolean forgetKeeper(String node) {
         return keepers.values().removeIf(node::equals);

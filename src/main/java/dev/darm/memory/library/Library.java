@@ -77,11 +77,11 @@ public final class Library extends AbstractBehavior<Library.Command> {
         }
     }
 
-    /** A passage by its hash, from this node or another. */
-    public record FetchPassage(Hash passage, ActorRef<Found> replyTo) implements Command {}
+    /** A passage by its hash, from this node or another; {@code uri} tells which nodes are asked first. */
+    public record FetchPassage(String uri, Hash passage, ActorRef<Found> replyTo) implements Command {}
 
-    /** A version of a document by its content hash, from this node or another. */
-    public record FetchDocument(Hash content, ActorRef<Found> replyTo) implements Command {}
+    /** A version of the document {@code uri} by its content hash, from this node or another. */
+    public record FetchDocument(String uri, Hash content, ActorRef<Found> replyTo) implements Command {}
 
     /** The newest version of a document that this node has heard of. */
     public record CurrentVersion(String uri, ActorRef<Current> replyTo) implements Command {}
@@ -288,10 +288,10 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 emptied.fed(document, world.elapsed());
                 tell(new LibraryMessage.Feed(document, last, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
             }
-            case FetchPassage(Hash passage, ActorRef<Found> replyTo) ->
-                tell(new LibraryMessage.WantPassage(passage, shell.ticket(reply -> replyTo.tell(found(reply)))));
-            case FetchDocument(Hash content, ActorRef<Found> replyTo) ->
-                tell(new LibraryMessage.WantDocument(content, shell.ticket(reply -> replyTo.tell(found(reply)))));
+            case FetchPassage(String uri, Hash passage, ActorRef<Found> replyTo) ->
+                tell(new LibraryMessage.WantPassage(uri, passage, shell.ticket(reply -> replyTo.tell(found(reply)))));
+            case FetchDocument(String uri, Hash content, ActorRef<Found> replyTo) ->
+                tell(new LibraryMessage.WantDocument(uri, content, shell.ticket(reply -> replyTo.tell(found(reply)))));
             case CurrentVersion(String uri, ActorRef<Current> replyTo) -> replyTo.tell(current(uri));
             case ListDocuments(SourceScope source, ActorRef<Documents> replyTo) ->
                 replyTo.tell(new Documents(core.documentsOf(source)));
@@ -533,16 +533,17 @@ public final class Library extends AbstractBehavior<Library.Command> {
             tell(new LibraryMessage.StudyFailed(study.content()));
             return;
         }
-        fetch(study.newest(), newest -> {
+        fetch(study.uri(), study.newest(), newest -> {
             if (newest.isEmpty() && study.newest().isPresent()) tell(new LibraryMessage.StudyFailed(study.content()));
-            else fetch(study.previous(), previous -> handOver(study, newest, previous));
+            else fetch(study.uri(), study.previous(), previous -> handOver(study, newest, previous));
         });
     }
 
-    private void fetch(Optional<Hash> content, Consumer<Optional<Document>> then) {
+    private void fetch(String uri, Optional<Hash> content, Consumer<Optional<Document>> then) {
         if (content.isEmpty()) then.accept(Optional.empty());
         else
             tell(new LibraryMessage.WantDocument(
+                    uri,
                     content.get(),
                     shell.ticket(reply -> then.accept(found(reply).document()))));
     }

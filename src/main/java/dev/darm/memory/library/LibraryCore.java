@@ -3,7 +3,6 @@ package dev.darm.memory.library;
 import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.FedNames;
-import dev.darm.memory.claim.Passage;
 import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.memory.library.LibraryMessage.Ask;
@@ -38,12 +37,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -92,15 +93,15 @@ public final class LibraryCore {
     private SortedSet<String> inReach;
     private final MissingCopies missing;
     private final LostDocuments lost;
+    private final Fetches fetches;
 
     /** When what is away, put off or lacks copies is looked through again. */
     private Deadline round = Deadline.PASSED;
 
     private long nextRequest = 1;
 
-    /** Something asked of other nodes, one after the other. */
-    private record Request(
-            Hash hash, boolean document, ArrayDeque<String> next, Optional<Document> keep, long ticket) {}
+    /** A second copy that is asked of other nodes, one after the other. */
+    private record Request(Hash content, Document document, ArrayDeque<String> next) {}
 
     private record FeedWaiter(long ticket, Outcome outcome, Instant at) {}
 
@@ -112,6 +113,7 @@ public final class LibraryCore {
         this.missing = new MissingCopies(self, versions, sparing, studies, this::isStudied);
         this.stewards = new Stewards(self, versions);
         this.lost = new LostDocuments(self, versions, current);
+        this.fetches = new Fetches(self, () -> nextRequest++);
     }
 
     // ------------------------------------------------------------------ state
@@ -241,8 +243,8 @@ public final class LibraryCore {
         if (sparing.forget(now)) missing.powerChanged();
         switch (message) {
             case Feed feed -> onFeed(feed, now, out);
-            case WantPassage want -> onWant(want.passage(), false, want.ticket(), out);
-            case WantDocument want -> onWant(want.content(), true, want.ticket(), out);
+            case WantPassage want -> onWant(want.uri(), want.passage(), false, want.ticket(), out);
+            case WantDocument want -> onWant(want.uri(), want.content(), true, want.ticket(), out);
             case InReach reach -> onInReach(reach, now, out);
             case StudyDone done -> onStudyDone(done, out);
             case StudyFailed failed -> studies.failed(failed.content());
@@ -254,7 +256,7 @@ public final class LibraryCore {
             case HeadsAre are -> onHeads(are.names(), now, out);
             case Sparing(String from) -> onSparing(from, now, out);
             case Ask ask -> onAsk(ask, out);
-            case Here here -> onHere(here, out);
+            case Here here -> fetches.answered(here, out);
             case FeedReply _, Located _, Found _, Copy _, Study _, Lost _ ->
                 throw new IllegalArgumentException("the library says this and is never told it: " + message);
         }
@@ -282,7 +284,7 @@ public final class LibraryCore {
         List<FeedWaiter> waiting = waiters.computeIfAbsent(content, hash -> new ArrayList<>());
         waiting.add(new FeedWaiter(feed.ticket(), unchanged ? Outcome.UNCHANGED : Outcome.ACCEPTED, at));
         if (waiting.size() > 1) return;
-        ArrayDeque<String> replicas = othersFrom(content);
+        ArrayDeque<String> replicas = othersThan(self, content);
         Document document = feed.document();
         // it keeps the time that it had, by which readers and voters tell whether it was fed before a tombstone
         if (unchanged && document.time().isAfter(at)) document = new Document(document.uri(), at, document.passages());
@@ -300,7 +302,7 @@ public final class LibraryCore {
         }
         if (replicas.isEmpty() && heads.size() > 1) missing.lookAgain();
         if (replicas.isEmpty()) acknowledge(content, 1, out);
-        else ask(new Request(content, true, replicas, Optional.of(document), -1), out);
+        else askToKeep(new Request(content, document, replicas), out);
         out.send(self, new Review());
     }
 
@@ -336,8 +338,7 @@ public final class LibraryCore {
 
     private void onKeptToo(KeptToo kept, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         requests.entrySet().removeIf(entry -> {
-            boolean answered = entry.getValue().keep().isPresent()
-                    && entry.getValue().hash().equals(kept.content());
+            boolean answered = entry.getValue().content().equals(kept.content());
             if (answered) out.cancel(timer(entry.getKey()));
             return answered;
         });
@@ -350,79 +351,76 @@ public final class LibraryCore {
     }
 
     private void onWant(
-            Hash hash, boolean document, long ticket, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+            String uri,
+            Hash hash,
+            boolean document,
+            long ticket,
+            Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Optional<Place> place = versions.place(hash, document);
         if (place.isPresent()) out.reply(ticket, new Located(-1, place, document));
-        else ask(new Request(hash, document, othersFrom(hash), Optional.empty(), ticket), out);
+        else fetches.begin(hash, document, ticket, keepersFirst(uri, hash), out);
+    }
+
+    /**
+     * The other nodes in reach, in the order in which they are asked for something of the document {@code uri}. First come the one that said that it keeps the newest
+     * version, and the one that it would have given a copy, if they are heads with power to spare; {@code hash} picks which of the two, so that they share the work.
+     */
+    private SequencedSet<String> keepersFirst(String uri, Hash hash) {
+        SequencedSet<String> nodes = new LinkedHashSet<>();
+        current.keeper(uri).ifPresent(keeper -> {
+            List<String> likely = new ArrayList<>(List.of(keeper));
+            othersThan(keeper, current.find(uri).orElseThrow().content()).stream()
+                    .limit(COPIES - 1)
+                    .forEach(likely::add);
+            Collections.rotate(likely, hash.hashCode());
+            likely.removeIf(node -> node.equals(self) || !heads.contains(node) || sparing.has(node));
+            likely.retainAll(inReach);
+            nodes.addAll(likely);
+        });
+        nodes.addAll(othersThan(self, hash));
+        return nodes;
     }
 
     private void onAsk(Ask ask, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         out.send(ask.from(), new Located(ask.request(), versions.place(ask.hash(), ask.document()), ask.document()));
     }
 
-    private void onHere(Here here, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        Request request = requests.get(here.request());
-        if (request == null || request.keep().isPresent()) return;
-        Optional<Hash> came = request.document()
-                ? here.document().map(Document::content)
-                : here.passage().map(Passage::hash);
-        if (came.equals(Optional.of(request.hash()))) {
-            requests.remove(here.request());
-            out.cancel(timer(here.request()));
-            out.reply(request.ticket(), new Found(here.passage(), here.document()));
-        } else {
-            onOverdue(here.request(), out);
-        }
-    }
-
     /** Asks the next node, or gives up when none is left. */
     private void onOverdue(long number, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Request request = requests.remove(number);
-        if (request == null) return;
-        out.cancel(timer(number));
-        // the other node was perhaps to study it, and may not have it
-        if (request.keep().isPresent() && heads.contains(self) && unstudied.contains(request.hash()))
-            studies.add(request.hash());
-        if (!request.next().isEmpty()) {
-            ask(request, out);
-        } else if (request.keep().isPresent()) {
-            List<FeedWaiter> waiting = waiters.remove(request.hash());
-            if (waiting == null) return;
-            for (FeedWaiter waiter : waiting)
-                out.reply(
-                        waiter.ticket(),
-                        new FeedReply(
-                                Outcome.FAILED,
-                                request.hash(),
-                                waiter.at(),
-                                1,
-                                "no other node confirmed a copy; try it again"));
-        } else {
-            out.reply(request.ticket(), new Found(Optional.empty(), Optional.empty()));
-        }
-    }
-
-    private void ask(Request request, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        String node = request.next().poll();
-        if (node == null) {
-            if (request.keep().isEmpty()) out.reply(request.ticket(), new Found(Optional.empty(), Optional.empty()));
+        if (request == null) {
+            fetches.overdue(number, out);
             return;
         }
+        // the other node was perhaps to study it, and may not have it
+        if (heads.contains(self) && unstudied.contains(request.content())) studies.add(request.content());
+        if (!request.next().isEmpty()) {
+            askToKeep(request, out);
+            return;
+        }
+        for (FeedWaiter waiter : Objects.requireNonNullElse(waiters.remove(request.content()), List.<FeedWaiter>of()))
+            out.reply(
+                    waiter.ticket(),
+                    new FeedReply(
+                            Outcome.FAILED,
+                            request.content(),
+                            waiter.at(),
+                            1,
+                            "no other node confirmed a copy; try it again"));
+    }
+
+    private void askToKeep(Request request, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        String node = request.next().remove();
         long number = nextRequest++;
         requests.put(number, request);
         out.schedule(timer(number), PATIENCE, new Overdue(number));
-        Optional<Document> keep = request.keep();
-        if (keep.isPresent()) {
-            LibraryEvent.Kept kept = keptNow(out).orElseGet(() -> {
-                Version version = Objects.requireNonNull(versions.get(request.hash()), "a copy of what is not kept");
-                return new LibraryEvent.Kept(keep.get(), version.custodians(), version.at());
-            });
-            boolean read = headsFirst(kept.custodians()).getFirst().equals(self);
-            List<String> custodians = read ? headsFirst(List.of(self, node)) : List.of(node, self);
-            out.send(node, new Keep(self, keep.get(), custodians, kept.at()));
-        } else {
-            out.send(node, new Ask(self, number, request.hash(), request.document()));
-        }
+        LibraryEvent.Kept kept = keptNow(out).orElseGet(() -> {
+            Version version = Objects.requireNonNull(versions.get(request.content()), "a copy of what is not kept");
+            return new LibraryEvent.Kept(request.document(), version.custodians(), version.at());
+        });
+        boolean read = headsFirst(kept.custodians()).getFirst().equals(self);
+        List<String> custodians = read ? headsFirst(List.of(self, node)) : List.of(node, self);
+        out.send(node, new Keep(self, request.document(), custodians, kept.at()));
     }
 
     /** The document that came with this very message, which is not applied yet. */
@@ -434,7 +432,7 @@ public final class LibraryCore {
         return Optional.empty();
     }
 
-    private static String timer(long request) {
+    static String timer(long request) {
         return "request-" + request;
     }
 
@@ -450,10 +448,10 @@ public final class LibraryCore {
         return theirs ? List.of(other, self) : List.of(self, other);
     }
 
-    /** The other nodes in reach, in the order in which they are asked for {@code hash}. */
-    private ArrayDeque<String> othersFrom(Hash hash) {
+    /** The nodes in reach but {@code asker}, in the order in which that asks them for {@code hash}, or to keep it. */
+    private ArrayDeque<String> othersThan(String asker, Hash hash) {
         return sparing.inTurn(
-                inReach.stream().filter(node -> !node.equals(self)).toList(), heads, hash);
+                inReach.stream().filter(node -> !node.equals(asker)).toList(), heads, hash);
     }
 
     private void onInReach(InReach reach, Instant now, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
@@ -466,6 +464,7 @@ public final class LibraryCore {
         stewards.inReach(inReach);
         for (String node : arrived) sendCatalogue(node, out);
         for (Request request : requests.values()) request.next().addAll(arrived);
+        fetches.mayAsk(arrived);
         missing.lookWhenCalm(now);
         assign(now);
         onReview(now, out);
@@ -539,7 +538,9 @@ public final class LibraryCore {
             if (next.isEmpty()) break;
             Version version = Objects.requireNonNull(versions.get(next.get()));
             Optional<Hash> newest = replacement(version, next.get());
-            out.send(self, new Study(new Place(version.record(), -1), next.get(), version.previous(), newest));
+            out.send(
+                    self,
+                    new Study(version.uri(), new Place(version.record(), -1), next.get(), version.previous(), newest));
         }
         if (unstudied.isEmpty() && !missing.mayLack() && !lost.isDue()) out.cancel("review");
         else out.schedule("review", REVIEW, new Review());

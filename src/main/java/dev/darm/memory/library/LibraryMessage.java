@@ -29,11 +29,11 @@ public sealed interface LibraryMessage {
      */
     record Predecessor(Instant at, boolean same) {}
 
-    /** A passage by its hash, from here or from another node. Answered by {@link Found}. */
-    record WantPassage(Hash passage, long ticket) implements LibraryMessage {}
+    /** A passage of the document {@code uri} by its hash, from here or from another node. Answered by {@link Found}. */
+    record WantPassage(String uri, Hash passage, long ticket) implements LibraryMessage {}
 
-    /** A version of a document by its content hash. Answered by {@link Found}. */
-    record WantDocument(Hash content, long ticket) implements LibraryMessage {}
+    /** A version of the document {@code uri} by its content hash. Answered by {@link Found}. */
+    record WantDocument(String uri, Hash content, long ticket) implements LibraryMessage {}
 
     /** The nodes in reach, this one included. */
     record InReach(SortedSet<String> names) implements LibraryMessage {}
@@ -174,7 +174,8 @@ public sealed interface LibraryMessage {
      * @param newest the one that replaced it meanwhile. It is read in its place: so what both have dropped is withdrawn, and nothing that only
      *     this version said comes back, whoever studies the newest one and when
      */
-    record Study(Place place, Hash content, Optional<Hash> previous, Optional<Hash> newest) implements LibraryMessage {}
+    record Study(String uri, Place place, Hash content, Optional<Hash> previous, Optional<Hash> newest)
+            implements LibraryMessage {}
 
     /** These documents were heard of, and no node in reach keeps them any more. */
     record Lost(List<String> uris) implements LibraryMessage {

@@ -575,8 +575,8 @@ final class ConsolidationActorsTest {
     private PassageSource source() {
         return new PassageSource() {
             @Override
-            public CompletionStage<Optional<Passage>> passage(Hash hash) {
-                return CompletableFuture.completedStage(Optional.ofNullable(passages.get(hash)));
+            public CompletionStage<Optional<Passage>> passage(SourceRef source) {
+                return CompletableFuture.completedStage(Optional.ofNullable(passages.get(source.passage())));
             }
 
             @Override

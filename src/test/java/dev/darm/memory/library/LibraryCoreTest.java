@@ -3,7 +3,6 @@ package dev.darm.memory.library;
 import static dev.darm.memory.library.LibraryFleet.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.darm.codec.Hash;
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.library.LibraryMessage.FeedReply;
 import dev.darm.memory.library.LibraryMessage.Outcome;
@@ -267,9 +266,10 @@ class LibraryCoreTest {
         fleet.feed("a", document);
 
         for (String node : List.of("a", "b", "c")) {
-            assertThat(fleet.passage(node, document.passages().get(1).hash()))
+            assertThat(fleet.passage(node, document.passages().get(1)))
                     .contains(document.passages().get(1));
-            assertThat(fleet.passage(node, Hash.of("nothing"))).isEmpty();
+            assertThat(fleet.passage(node, document("doc", "three").passages().getFirst()))
+                    .isEmpty();
         }
     }
 
@@ -283,7 +283,7 @@ class LibraryCoreTest {
                 .orElseThrow();
         fleet.forger = true;
 
-        assertThat(fleet.passage(without, document.passages().get(0).hash())).isEmpty();
+        assertThat(fleet.passage(without, document.passages().get(0))).isEmpty();
     }
 
     @Test
@@ -324,8 +324,7 @@ class LibraryCoreTest {
         for (int i = 0; i < 30; i++) {
             Document document = document("doc " + i, "text " + i);
             for (String node : List.of("b", "c", "d"))
-                assertThat(fleet.passage(node, document.passages().getFirst().hash()))
-                        .isPresent();
+                assertThat(fleet.passage(node, document.passages().getFirst())).isPresent();
             assertThat(fleet.feed("b", document("later " + i, "more " + i))
                             .orElseThrow()
                             .copies())
@@ -384,8 +383,7 @@ class LibraryCoreTest {
         for (Document document : acknowledged) {
             assertThat(fleet.keepers(document)).hasSizeGreaterThanOrEqualTo(2);
             for (String node : heads)
-                assertThat(fleet.passage(node, document.passages().getFirst().hash()))
-                        .isPresent();
+                assertThat(fleet.passage(node, document.passages().getFirst())).isPresent();
         }
     }
 

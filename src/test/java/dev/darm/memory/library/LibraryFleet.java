@@ -124,9 +124,9 @@ final class LibraryFleet {
         return Optional.ofNullable((FeedReply) node(name).replies.get(ticket));
     }
 
-    Optional<Passage> passage(String name, Hash hash) {
+    Optional<Passage> passage(String name, Passage wanted) {
         long ticket = nextTicket++;
-        tell(name, new LibraryMessage.WantPassage(hash, ticket));
+        tell(name, new LibraryMessage.WantPassage(wanted.uri(), wanted.hash(), ticket));
         LibraryMessage reply = Objects.requireNonNull(node(name).replies.get(ticket));
         return reply instanceof Located located ? node(name).found(located).passage() : ((Found) reply).passage();
     }

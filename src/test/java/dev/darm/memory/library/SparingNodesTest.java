@@ -155,8 +155,7 @@ class SparingNodesTest {
         fleet.told.clear();
 
         for (Document document : documents)
-            assertThat(fleet.passage("edge", document.passages().getFirst().hash()))
-                    .isPresent();
+            assertThat(fleet.passage("edge", document.passages().getFirst())).isPresent();
 
         assertThat(fleet.told).containsOnlyKeys("b", "c");
     }

@@ -1,0 +1,101 @@
+package dev.darm.memory.library;
+
+import dev.darm.codec.Hash;
+import dev.darm.memory.claim.Document;
+import dev.darm.memory.claim.Passage;
+import dev.darm.memory.library.LibraryMessage.Ask;
+import dev.darm.memory.library.LibraryMessage.Found;
+import dev.darm.memory.library.LibraryMessage.Here;
+import dev.darm.memory.library.LibraryMessage.Overdue;
+import dev.darm.world.Effects;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * The passages and documents that this node is fetching. It asks one node after the other, and the next when one has not got it or has been silent for {@link
+ * LibraryCore#PATIENCE}. A late answer is taken as long as others are being asked: mostly only two nodes have it at all.
+ */
+final class Fetches {
+
+    /**
+     * @param next the nodes that are still to be asked
+     * @param requests the numbers of those that were made; only the last has a timer
+     */
+    private record Fetch(Hash hash, boolean document, long ticket, ArrayDeque<String> next, List<Long> requests) {}
+
+    private final String self;
+    private final LongSupplier numbers;
+
+    /** By the number of each request that has had no answer. */
+    private final Map<Long, Fetch> unanswered = new HashMap<>();
+
+    /** @param numbers gives each request one that no other of this library has */
+    Fetches(String self, LongSupplier numbers) {
+        this.self = self;
+        this.numbers = numbers;
+    }
+
+    /** Asks {@code nodes} in their order for a passage or a whole {@code document}; the ticket gets a {@link Found}. */
+    void begin(
+            Hash hash,
+            boolean document,
+            long ticket,
+            Collection<String> nodes,
+            Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        askNext(new Fetch(hash, document, ticket, new ArrayDeque<>(nodes), new ArrayList<>()), out);
+    }
+
+    /** These nodes have come into reach, and are asked after the others. */
+    void mayAsk(Collection<String> nodes) {
+        unanswered.forEach((request, fetch) -> {
+            if (isLast(request, fetch)) fetch.next.addAll(nodes);
+        });
+    }
+
+    void answered(Here here, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        Fetch fetch = unanswered.remove(here.request());
+        if (fetch == null) return;
+        Optional<Hash> came = fetch.document
+                ? here.document().map(Document::content)
+                : here.passage().map(Passage::hash);
+        boolean found = came.equals(Optional.of(fetch.hash));
+        if (!found && !isLast(here.request(), fetch)) return;
+        out.cancel(LibraryCore.timer(fetch.requests.getLast()));
+        if (found) end(fetch, new Found(here.passage(), here.document()), out);
+        else askNext(fetch, out);
+    }
+
+    /** The time for a request is over; one that is not of a fetch is passed over. */
+    void overdue(long request, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        Fetch fetch = unanswered.get(request);
+        if (fetch != null && isLast(request, fetch)) askNext(fetch, out);
+    }
+
+    private static boolean isLast(long request, Fetch fetch) {
+        return fetch.requests.getLast() == request;
+    }
+
+    private void askNext(Fetch fetch, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        String node = fetch.next.poll();
+        if (node == null) {
+            end(fetch, new Found(Optional.empty(), Optional.empty()), out);
+            return;
+        }
+        long request = numbers.getAsLong();
+        fetch.requests.add(request);
+        unanswered.put(request, fetch);
+        out.schedule(LibraryCore.timer(request), LibraryCore.PATIENCE, new Overdue(request));
+        out.send(node, new Ask(self, request, fetch.hash, fetch.document));
+    }
+
+    private void end(Fetch fetch, Found found, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        fetch.requests.forEach(unanswered::remove);
+        out.reply(fetch.ticket, found);
+    }
+}
