@@ -2882,5 +2882,6 @@ components:
         waiting: {type: string, description: why the chain is not moving}
         clock: {type: string, description: what is wrong with the time; absent when nothing is}
         encoder: {type: string, description: "what makes vectors here, with the version of its corpus statistics, such as ngram-512/1"}
+        sentenceEncoderSilent: {type: boolean, description: "whether the node is to use a sentence encoder, and none answers it"}
         counts: {type: object, additionalProperties: {type: integer}}
         state: {type: object, additionalProperties: {type: object, additionalProperties: {type: integer}}, description: "the state of the papers by its symbols, each with its meters; see docs/metrics.md"}

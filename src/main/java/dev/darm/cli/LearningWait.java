@@ -60,12 +60,15 @@ final class LearningWait {
      *
      * @param known the claims of long-term memory
      * @param unread the claims that the sentence encoder has not read yet, at the node that has most
+     * @param encoderSilent whether a node with such claims has no encoder that answers
      */
-    record Look(int documents, int claims, long known, long unread, String behind, String waiting) {
+    record Look(
+            int documents, int claims, long known, long unread, boolean encoderSilent, String behind, String waiting) {
 
         /** The last word, when nothing is left. */
         String done() {
-            return "Every node that answers knows it." + (unread == 0 ? "" : " But " + Learning.unread(unread) + ".");
+            return "Every node that answers knows it."
+                    + (unread == 0 ? "" : " But " + Learning.unread(unread, encoderSilent) + ".");
         }
 
         /** The rest in words, and what it waits for where a node says so. */
@@ -90,18 +93,19 @@ final class LearningWait {
             int claims = 0;
             long known = 0;
             long unread = 0;
+            boolean silent = false;
             String waiting = "";
             for (JsonNode state : states) {
                 documents = Math.max(
                         documents, state.path("learning").path("documents").asInt());
                 claims = Math.max(claims, state.path("learning").path("claims").asInt());
                 known = Math.max(known, state.path("counts").path("ltm claims").asLong());
-                unread = Math.max(
-                        unread,
-                        state.path("counts").path("sentence vectors due").asLong());
+                long due = state.path("counts").path("sentence vectors due").asLong();
+                unread = Math.max(unread, due);
+                silent |= due > 0 && state.path("sentenceEncoderSilent").asBoolean();
                 if (waiting.isEmpty()) waiting = state.path("waiting").asText("");
             }
-            return new Look(documents, claims, known, unread, stragglers.see(states), waiting);
+            return new Look(documents, claims, known, unread, silent, stragglers.see(states), waiting);
         }
     }
 

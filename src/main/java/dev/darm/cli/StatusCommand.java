@@ -209,7 +209,10 @@ final class StatusCommand implements Callable<Integer> {
                         learning.path("claims").asInt()),
                 left.isNumber() && !status.hasNonNull("waiting") ? ", " + Learning.about(left.asLong()) + " left" : "");
         long due = counts.path("sentence vectors due").asLong();
-        if (due > 0) out.printf("           %s%n", Learning.unread(due));
+        if (due > 0)
+            out.printf(
+                    "           %s%n",
+                    Learning.unread(due, status.path("sentenceEncoderSilent").asBoolean()));
         long judged = counts.path("judged answers").asLong();
         if (judged > 0)
             out.printf(

@@ -89,7 +89,7 @@ class LearningWaitTest {
     }
 
     private static LearningWait.Look look(int documents, int claims, long known) {
-        return new LearningWait.Look(documents, claims, known, 0, "", "");
+        return new LearningWait.Look(documents, claims, known, 0, false, "", "");
     }
 
     @Test
@@ -101,6 +101,10 @@ class LearningWaitTest {
         assertThat(look.nothingLeft()).isTrue();
         assertThat(look.done()).contains("still has 12 claims to read");
         assertThat(look(List.of(node(0, 0, 7, 0))).done()).doesNotContain("encoder");
+
+        busy.put("sentenceEncoderSilent", true);
+        assertThat(look(List.of(busy, node(0, 0, 7, 0))).done())
+                .endsWith("no sentence encoder answers (./darm up starts it), so only the very words find 12 claims.");
     }
 
     @Test

@@ -455,6 +455,7 @@ public interface GatewayPort {
      * @param clock what is wrong with the time, in words; absent when nothing is
      * @param learning what was fed and is not known yet
      * @param encoder that makes vectors here, with the version of its corpus statistics
+     * @param sentenceEncoderSilent whether the node is to use a sentence encoder, and none answers it
      * @param counts entries by store and other counters, by name
      * @param absent listed nodes that are not members
      * @param asleep those among them that said that they sleep, each with the time until which
@@ -478,6 +479,7 @@ public interface GatewayPort {
             @Nullable String clock,
             LearningView learning,
             String encoder,
+            boolean sentenceEncoderSilent,
             Map<String, Long> counts) {}
 
     /**

@@ -97,6 +97,14 @@ public final class Learning {
                 .formatted(Plural.of(claims, "claim"));
     }
 
+    /** The same where the encoder is {@code silent}, and so will not read them. */
+    public static String unread(long claims, boolean silent) {
+        return silent
+                ? "no sentence encoder answers (./darm up starts it), so only the very words find "
+                        + Plural.of(claims, "claim")
+                : unread(claims);
+    }
+
     /** A rough time, rounded up. */
     public static String about(long seconds) {
         if (seconds <= 90) return "about " + Math.max(1, seconds) + " s";

@@ -265,7 +265,11 @@ public final class NodePort implements GatewayPort {
     }
 
     private CompletionStage<Learning.Pending> pending() {
-        return learning(false).thenCombine(gap(), Learning.Pending::new);
+        return withGap(learning(false));
+    }
+
+    private CompletionStage<Learning.Pending> withGap(CompletionStage<LearningView> learning) {
+        return learning.thenCombine(gap(), Learning.Pending::new);
     }
 
     private CompletionStage<Learning.Pending> withIsolation(CompletionStage<Learning.Pending> pending) {
@@ -477,13 +481,13 @@ public final class NodePort implements GatewayPort {
 
     @Override
     public CompletionStage<StatusView> status() {
-        return parts.look(settings.lookTimeout()).thenCombine(learning(true), statuses::of);
+        return parts.look(settings.lookTimeout()).thenCombine(withGap(learning(true)), statuses::of);
     }
 
     @Override
     public CompletionStage<StatusView> statusOf(FedNames fed) {
         CompletionStage<Backlog.Waiting> waiting = look(rooms.backlog(), ref -> new Backlog.GetOf(fed, ref));
-        return parts.look(settings.lookTimeout()).thenCombine(waiting.thenApply(Learning::view), statuses::of);
+        return parts.look(settings.lookTimeout()).thenCombine(withGap(waiting.thenApply(Learning::view)), statuses::of);
     }
 
     @Override

@@ -5,7 +5,6 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
 import akka.cluster.typed.Cluster;
 import dev.darm.actor.Peers;
-import dev.darm.gateway.port.GatewayPort.LearningView;
 import dev.darm.gateway.port.GatewayPort.MemberView;
 import dev.darm.gateway.port.GatewayPort.StatusView;
 import dev.darm.ledger.LedgerStatus;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record StatusViews(
         ActorSystem<?> system, String node, Map<String, String> listed, NodePort.Rooms rooms, NodeParts parts) {
 
-    StatusView of(NodeParts.Look look, LearningView learning) {
+    StatusView of(NodeParts.Look look, Learning.Pending pending) {
         LedgerStatus ledger = look.ledger().orElseThrow(() -> Refusal.late("the status of the ledger"));
         World world = WorldExtension.of(system);
         SortedMap<String, Long> counts = world.meters().counts();
@@ -71,8 +70,9 @@ record StatusViews(
                 ledger.step(),
                 look.standstill().orElse(waiting(ledger, counts)),
                 world.clock().trouble().orElse(null),
-                learning,
+                pending.learning(),
                 look.recall().map(RecallStatistics::encoder).orElse("unknown, for recall does not answer"),
+                pending.gap().encoderSilent(),
                 counts);
     }
 

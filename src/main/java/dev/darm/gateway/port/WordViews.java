@@ -129,9 +129,9 @@ final class WordViews {
     /** It corrects no word, for that may be the later one; and what was forgotten since, at its new address or its old one, is not stored again. */
     private CompletionStage<RememberedView> imported(Word word, Earlier said) {
         Instant time = said.time().isBefore(world.now()) ? said.time() : world.now();
-        ToldWord told = ToldWord.taken(word, time, 0);
-        List<ExtractedClaim> claims = new ArrayList<>(told.claims());
-        said.source().ifPresent(old -> told.claims().forEach(claim -> claims.add(standingAt(old, claim))));
+        List<ExtractedClaim> told = ToldWord.taken(word, time, 0).claims();
+        List<ExtractedClaim> claims = new ArrayList<>(told);
+        said.source().ifPresent(old -> told.forEach(claim -> claims.add(standingAt(old, claim))));
         return memory.forgotten(claims, time).thenCompose(gone -> {
             if (!gone.isEmpty())
                 throw new Refusal(

@@ -18,6 +18,9 @@ final class EncoderPresence {
 
     private State state = State.AWAITED;
 
+    /** Whether nothing listened at the last call. */
+    private boolean refused;
+
     /** Whether it answered last; questions do not wait for one that did not. */
     boolean works() {
         return state == State.WORKS;
@@ -36,14 +39,25 @@ final class EncoderPresence {
     /** @param due claims that have no sentence vector yet */
     MeaningGap gap(int due) {
         return switch (state) {
-            case NONE, AWAITED -> MeaningGap.NONE;
-            case GONE -> new MeaningGap(true, 0);
-            case WORKS -> new MeaningGap(false, due);
+            case NONE -> new MeaningGap(false, 0, true);
+            case AWAITED -> new MeaningGap(false, 0, refused);
+            case GONE -> new MeaningGap(true, 0, true);
+            case WORKS -> new MeaningGap(false, refused ? 0 : due, refused);
         };
+    }
+
+    /**
+     * Notes how a call ended that was made only to tell people whether it runs. Questions go on as before, for at a start it may not listen yet.
+     *
+     * @param failure null when it answered
+     */
+    void probed(@Nullable Throwable failure) {
+        refused = failure != null && isRefusal(failure);
     }
 
     /** @param failure of a call; null when it answered */
     void heard(@Nullable Throwable failure, Logger log) {
+        probed(failure);
         State before = state;
         if (failure == null) state = State.WORKS;
         else if (before == State.WORKS || before == State.GONE) state = State.GONE;

@@ -5,8 +5,9 @@ package dev.darm.memory.recall;
  *
  * @param encoderGone whether the machine's sentence encoder has answered before, and did not last
  * @param claims that it has still to read, 0 or more; 0 unless it answers
+ * @param encoderSilent whether it is gone or nothing listens at its address, so that to wait for it is in vain
  */
-public record MeaningGap(boolean encoderGone, int claims) {
+public record MeaningGap(boolean encoderGone, int claims, boolean encoderSilent) {
 
-    public static final MeaningGap NONE = new MeaningGap(false, 0);
+    public static final MeaningGap NONE = new MeaningGap(false, 0, false);
 }

@@ -136,6 +136,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     /** Else the first question after the sentence encoder's return would go without it. */
     private record TryEncoder() implements Command {}
 
+    private record Probed(@Nullable Throwable failure) implements Command {}
+
     private record EncodeLearned() implements Command {}
 
     private record PeersAre(SortedMap<String, ActorRef<Command>> peers) implements Command {}
@@ -159,6 +161,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
     private static final Duration HIDDEN = Duration.ofMinutes(10);
 
     private static final Duration READ_AGAIN = Duration.ofSeconds(10);
+
+    private static final String PROBE = "Are you there?";
 
     private final World world;
 
@@ -326,7 +330,8 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
                 presence.heard(failure, getContext().getLog());
                 if (presence.isGone()) timers.startSingleTimer(new TryEncoder(), READ_AGAIN);
             }
-            case TryEncoder() -> sentences.ifPresent(one -> sentence(one, "Are you there?"));
+            case TryEncoder() -> sentences.ifPresent(one -> sentence(one, PROBE));
+            case Probed(Throwable failure) -> presence.probed(failure);
             case MeaningsMade(KeptVectors.Made made) -> onMeanings(made.orders(), made.vectors());
             case PassagesJudged(RecallMessage.Judge order, List<Double> likely, String failure) -> {
                 if (!failure.isEmpty()) {
@@ -494,6 +499,9 @@ public final class Recall extends AbstractBehavior<Recall.Command> {
         meaning = false;
         // what can wait is late behind questions: that tells nothing of the encoder
         if (!made.isEmpty()) presence.heard(null, getContext().getLog());
+        else
+            sentences.ifPresent(
+                    one -> getContext().pipeToSelf(one.checked(PROBE), (_, failure) -> new Probed(failure)));
         for (int i = 0; i < orders.size(); i++)
             shell.carryOut(core.on(
                     new RecallMessage.Encoded(

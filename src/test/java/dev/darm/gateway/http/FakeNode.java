@@ -286,6 +286,7 @@ public final class FakeNode implements GatewayPort {
                 null,
                 new LearningView(2, 30, 60L),
                 "ngram-512/0",
+                false,
                 Map.of("ltm", 1L)));
     }
 

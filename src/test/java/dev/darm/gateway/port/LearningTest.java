@@ -30,8 +30,8 @@ class LearningTest {
 
     @Test
     void aSearchTellsOfSentenceVectorsThatAreDueAndOfAnEncoderThatIsGone() {
-        Learning.Pending due = new Learning.Pending(Learning.NOTHING, new MeaningGap(false, 1200));
-        Learning.Pending gone = new Learning.Pending(new LearningView(1, 0, null), new MeaningGap(true, 0));
+        Learning.Pending due = new Learning.Pending(Learning.NOTHING, new MeaningGap(false, 1200, false));
+        Learning.Pending gone = new Learning.Pending(new LearningView(1, 0, null), new MeaningGap(true, 0, true));
 
         assertThat(due.behind("Memory holds nothing on this"))
                 .startsWith(

@@ -28,6 +28,22 @@ class EncoderPresenceTest {
     }
 
     @Test
+    void aProbeTellsThatNoneRunsAndChangesNothingForQuestions() {
+        presence.probed(new TimeoutException());
+        assertThat(presence.gap(5).encoderSilent()).isFalse();
+
+        presence.probed(REFUSED);
+        assertThat(presence.gap(5).encoderSilent()).isTrue();
+        assertThat(presence.isExpected()).isTrue();
+
+        presence.heard(null, NOPLogger.NOP_LOGGER);
+        assertThat(presence.gap(5)).isEqualTo(new MeaningGap(false, 5, false));
+
+        presence.probed(REFUSED);
+        assertThat(presence.gap(5)).isEqualTo(new MeaningGap(false, 0, true));
+    }
+
+    @Test
     void oneThatHasAnsweredIsExpectedBack() {
         presence.heard(REFUSED, NOPLogger.NOP_LOGGER);
         presence.heard(null, NOPLogger.NOP_LOGGER);
