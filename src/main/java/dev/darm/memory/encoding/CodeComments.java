@@ -17,6 +17,13 @@ final class CodeComments {
     private static final Pattern SWITCHED_OFF = Pattern.compile("(?://|#) +(?:[\\w.-]+ ?=.*|[\\w.-]+: \\S+|.*[;{}])");
     private static final Pattern BESIDE = Pattern.compile("(\\S.*?)\\s(?://|#) (.+)");
 
+    /** In lines. */
+    private static final int LONGEST_BLOCK = 12;
+
+    private static final Pattern OPENS = Pattern.compile("(?:^|\\s)/\\*\\*?(?=\\s|$)");
+    private static final Pattern MARGIN = Pattern.compile("^\\*(?!/)");
+    private static final Pattern TAG = Pattern.compile("\\s@\\p{L}");
+
     /** Code that names something. */
     private static final Pattern NAMES = Pattern.compile("(?:[$>] )?([\\p{L}./][^`]*?)[\\s,;{(\\[\\\\]*");
 
@@ -28,6 +35,9 @@ final class CodeComments {
 
     /** Commands in one line, under the few words that stand above them on the line with the index {@code at}. */
     record Labelled(int at, String label, String commands) {}
+
+    /** @param last the index of the last line that it was made of */
+    private record Line(String text, int last) {}
 
     private CodeComments() {}
 
@@ -58,9 +68,12 @@ final class CodeComments {
         if (SESSION.matcher(lines.get(fence)).matches()) return List.of();
         List<HelpText.Entry> entries = new ArrayList<>();
         List<String> comment = new ArrayList<>();
+        int first = fence + 1;
         for (int at = fence + 1; at < to; at++) {
-            String line =
-                    lines.get(at).length() > LONGEST_LINE ? "" : lines.get(at).strip();
+            if (comment.isEmpty()) first = at;
+            Line read = line(lines, at, to);
+            String line = read.text();
+            at = read.last();
             Matcher above = ABOVE.matcher(line);
             if (above.matches()) {
                 // the comment was on a setting that is switched off
@@ -68,7 +81,6 @@ final class CodeComments {
                 else comment.add(above.group(1) == null ? "" : above.group(1));
                 continue;
             }
-            int first = at - comment.size();
             Matcher beside = BESIDE.matcher(line);
             boolean both = beside.matches();
             Matcher code = NAMES.matcher(both ? beside.group(1) : line);
@@ -79,5 +91,20 @@ final class CodeComments {
             comment.clear();
         }
         return entries;
+    }
+
+    /** The line with the index {@code at}. A comment in the manner of C that begins there, and ends a line, is written as one behind two slashes, without its tags. */
+    private static Line line(List<String> lines, int at, int to) {
+        String line = lines.get(at).length() > LONGEST_LINE ? "" : lines.get(at).strip();
+        Matcher opens = OPENS.matcher(line);
+        if (!opens.find() || line.lastIndexOf("//", opens.start()) >= 0) return new Line(line, at);
+        StringBuilder text = new StringBuilder(line.substring(opens.end()));
+        int last = at;
+        while (text.indexOf("*/") < 0 && last + 1 < Math.min(to, at + LONGEST_BLOCK))
+            text.append(' ').append(MARGIN.matcher(lines.get(++last).strip()).replaceFirst(""));
+        int end = text.indexOf("*/");
+        if (end < 0 || end != text.length() - 2) return new Line(line, at);
+        String words = TAG.split(text.substring(0, end), 2)[0].strip();
+        return new Line((line.substring(0, opens.start()) + " // " + words).strip(), last);
     }
 }

@@ -125,6 +125,38 @@ class ExamplesTest {
     }
 
     @Test
+    void aCommentInTheMannerOfCExplainsItsLineToo() {
+        assertThat(claims("""
+                        # Lamp
+
+                        ```js
+                        lamp({
+                          hue: 20,      /* the colour that it begins with */
+                          period: 500,  /* milliseconds that it takes from one
+                                           colour to the next */
+                          files: ls /* and all that is in there
+                        });
+                        ```
+
+                        ```js
+                        const lamp = make();
+                        /**
+                         * Turns the lamp off for the night.
+                         * @param hour when it does so
+                         */
+                        lamp.sleep(hour);
+                        /* lamp.flash(2, 3, 4, 5); */
+                        lamp.wake();
+                        ```
+                        """))
+                .anyMatch(claim -> claim.endsWith("`hue: 20`: the colour that it begins with."))
+                .anyMatch(claim ->
+                        claim.endsWith("`period: 500`: milliseconds that it takes from one colour to the next."))
+                .anyMatch(claim -> claim.endsWith("`lamp.sleep(hour)`: Turns the lamp off for the night."))
+                .noneMatch(claim -> claim.contains("`files") || claim.contains("`lamp.wake"));
+    }
+
+    @Test
     void wordsWithoutAMarkLeadToTheCodeBelowThem() {
         assertThat(claims("# Lamp\n\nTest the link\n```\nlampctl ping\n```\n\n* Network\n\t```\n\tPort: 6881\n\t```\n"))
                 .containsExactly("Test the link: lampctl ping", "Network: Port: 6881");
