@@ -10,6 +10,7 @@ import dev.darm.memory.encoding.Terms;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -20,6 +21,9 @@ final class Reversal {
 
     private static final Set<String> PREPOSITIONS = Set.of("to", "on", "for", "from");
 
+    /** The second words of verbs: "backs up". */
+    private static final Set<String> PARTICLES = Set.of("up", "down", "off", "out", "over");
+
     /** Verbs that hold both ways, or that may stand before their subject. */
     private static final Set<String> BOTH_WAYS = Set.copyOf(
             Terms.english(
@@ -29,6 +33,11 @@ final class Reversal {
             Pattern.compile("(?i)(?:whom?|what|which|how much|how many)(?: \\p{L}++){0,2}? (?:does|did|do) (.++)");
     private static final Pattern WHO_DOES =
             Pattern.compile("(?i)(?:who|what) (\\p{L}++) (?:(?:to|on|for) )?(?:(?:the|my|our) )?([^?]++)\\??");
+
+    /** Who does it to a thing with a name, which may stand behind a noun: "Which service calls the service Ivy?" */
+    private static final Pattern WHICH_DOES = Pattern.compile(
+            "(?i:who|what|which \\p{L}++) (\\p{Ll}++) (?:(?:to|on|for|from|up|down|off|out|over) )?(?:the \\p{Ll}++ )?(\\p{Lu}[\\p{L}\\p{N}]*+)\\??");
+
     private static final Pattern WHOSE =
             Pattern.compile("(?i)who(?: is| was|['\u2019]s) ([\\p{L} ]{2,40})['\u2019]s (\\p{L}++)\\??");
 
@@ -49,6 +58,23 @@ final class Reversal {
     /** In words. */
     private static final int LONGEST_SUBJECT = 3;
 
+    /** The two that stand in a relation, in small letters. */
+    private record TwoNames(String subject, String object) {
+
+        /** Those right before and behind {@code verb}; each may follow a noun, and the verb may have two words: "The server Heron backs up the server Ibis." */
+        static Optional<TwoNames> around(String verb, List<String> said, String claim) {
+            int at = verb(said, verb);
+            if (at < 1 || at + 1 == said.size() || !isAName(said.get(at - 1), claim)) return Optional.empty();
+            boolean tied = PARTICLES.contains(said.get(at + 1)) || PREPOSITIONS.contains(said.get(at + 1));
+            List<String> behind = fromTheName(said.subList(at + (tied ? 2 : 1), said.size()), claim);
+            return behind.stream()
+                    .findFirst()
+                    .map(object -> new TwoNames(said.get(at - 1), object))
+                    .filter(two -> Collections.frequency(said, two.subject) == 1
+                            && Collections.frequency(said, two.object) == 1);
+        }
+    }
+
     private Reversal() {}
 
     /** Whether {@code claim} has those of {@code question} in each other's places. */
@@ -58,7 +84,20 @@ final class Reversal {
         if (leadsTheOtherWay(question, claim)) return true;
         List<String> said = lowerCaseWords(claim);
         Matcher does = DOES.matcher(question);
-        if (does.matches()) return isObject(bare(lowerCaseWords(does.group(1))), said, claim);
+        if (does.matches()) {
+            List<String> clause = lowerCaseWords(does.group(1));
+            List<String> named = fromTheName(clause, question);
+            return isObject(bare(clause), said, claim)
+                    || named.size() > 1
+                            && TwoNames.around(named.get(1), said, claim)
+                                    .filter(two -> two.object.equals(named.getFirst()))
+                                    .isPresent();
+        }
+        Matcher which = WHICH_DOES.matcher(question);
+        if (which.matches()
+                && TwoNames.around(which.group(1), said, claim)
+                        .filter(two -> two.subject.equalsIgnoreCase(which.group(2)))
+                        .isPresent()) return true;
         Matcher whose = WHOSE.matcher(question);
         if (whose.matches()) {
             List<String> owner = lowerCaseWords(whose.group(1));
@@ -123,6 +162,12 @@ final class Reversal {
         if (stem.isEmpty() || BOTH_WAYS.containsAll(stem)) return -1;
         List<String> forms = said.stream().filter(word -> areAlike(word, verb)).toList();
         return forms.size() == 1 ? said.indexOf(forms.getFirst()) : -1;
+    }
+
+    /** {@code words} of {@code text} from the name on with which they begin, perhaps behind "the" and a noun; none where there is no such name. */
+    private static List<String> fromTheName(List<String> words, String text) {
+        int name = words.size() > 2 && words.getFirst().equals("the") && !isAName(words.get(1), text) ? 2 : 0;
+        return name < words.size() && isAName(words.get(name), text) ? words.subList(name, words.size()) : List.of();
     }
 
     private static List<String> bare(List<String> words) {

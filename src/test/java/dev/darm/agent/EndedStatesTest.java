@@ -114,6 +114,10 @@ class EndedStatesTest {
             What car does Ivo Kessler drive? | What car does Ivo drive? | Ivo drives a green Skoda. | Ivo Brandt is a dentist.\\n\\nIvo Kessler is our accountant.
             Who does Bruno report to? | Who does Tilda report to? | Tilda reports to Bruno. | The shop closes at six.
             Who reports to Tilda? | Who reports to Bruno? | Tilda reports to Bruno. | The shop closes at six.
+            Which server does Ibis back up? | Which server does Heron back up? | The server Heron backs up the server Ibis. | The shop closes at six.
+            What does the server Ibis back up? | What does the server Heron back up? | The server Heron backs up the server Ibis. | The shop closes at six.
+            Which service calls Hop? | Which service calls Ivy? | The service Hop calls the service Ivy. | The shop closes at six.
+            Which server backs up the server Heron? | Which server backs up the server Ibis? | Heron backs up the server Ibis. | The shop closes at six.
             How much does Freya owe Jonas? | How much does Jonas owe Freya? | Jonas owes Freya 200 euros. | The shop closes at six.
             Who hired Noemi? | Who hired Ravi? | Ravi was hired by Noemi. | The shop closes at six.
             Who is Maud's mother? | Who is Eli's mother? | Maud is Eli's mother. | The shop closes at six.
@@ -132,6 +136,8 @@ class EndedStatesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Which town does Robert Lang live in?      | Rob Lang lives in the town of Celle. | Robert Lang repairs clocks.
+            Which command starts Redis?               | Redis starts with the command `serve`. | The till is new.
+            Which port does Redis use?                | Lumen and Redis use the port 6379. | The till is new.
             When does the shop open?                  | We open the shop at 8.         | The till is new.
             Who manages payroll?                      | The payroll manager is Dana Weiss. | The till is new.
             What time does the shop close on Saturdays? | We close the shop at 6 pm on Saturdays. | The till is new.
