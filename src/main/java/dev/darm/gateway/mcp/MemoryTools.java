@@ -317,8 +317,20 @@ final class MemoryTools {
                     List<String> seen = seenSources(found, speaker);
                     if (seen.isEmpty() && !found.path("sources").isEmpty())
                         return CompletableFuture.completedFuture(ToolResult.failure(ToolText.OF_OTHERS));
-                    return forget(found, seen, arguments.path("reason").asText(REQUESTED), speaker);
+                    return forget(found, seen, arguments.path("reason").asText(REQUESTED), speaker)
+                            .thenApply(result -> !result.failed() && reachesOtherProjects(seen, speaker)
+                                    ? result.noted(ToolText.IN_ALL_PROJECTS)
+                                    : result);
                 });
+    }
+
+    /** Whether the speaker works on a project, and told one of {@code sources} on none. */
+    private static boolean reachesOtherProjects(List<String> sources, Speaker speaker) {
+        return speaker.project().isPresent()
+                && sources.stream()
+                        .filter(speaker::told)
+                        .flatMap(uri -> AgentSource.of(uri).stream())
+                        .anyMatch(word -> word.project().equals(AgentSource.NONE));
     }
 
     /** @param seen the sources of what was {@code found} that concern the speaker */

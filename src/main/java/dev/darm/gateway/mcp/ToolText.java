@@ -41,6 +41,9 @@ public final class ToolText {
     static final String OWN_ONLY =
             "Only your own word is taken back: others say it too, and to forget that needs the right to forget.";
 
+    static final String IN_ALL_PROJECTS =
+            "You had told this outside any project, so your word is taken back in all projects, not only in this one.";
+
     static final String STILL_READABLE =
             "Its text could not be destroyed and stays readable in the history; that takes the right to forget, a statement that the heads have agreed on, and their quorum. Where that is only away, call this again later with the same reason.";
 

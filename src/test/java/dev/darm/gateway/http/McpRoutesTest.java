@@ -378,7 +378,9 @@ class McpRoutesTest {
         NODE.provenance.alsoSaidBy("carol");
         JsonNode result = call(token("alice", Right.WRITE), "forget", "{\"claim\": \"The lamp is green.\"}");
 
-        assertThat(text(result)).contains("Only your own word is taken back", "Withdrawn");
+        assertThat(text(result))
+                .contains("Only your own word is taken back", "Withdrawn")
+                .doesNotContain("projects");
         assertThat(NODE.provenance.withdrawn).containsExactly("agent:alice/-/-/1");
         assertThat(NODE.forgotten).isEmpty();
     }
@@ -389,10 +391,11 @@ class McpRoutesTest {
         NODE.provenance.alsoSaidBy("alice", "cellar");
         NODE.provenance.alsoSaidBy("carol", "cellar");
 
-        post("/darm/mcp?project=attic", token("alice", Right.WRITE, Right.FORGET), """
+        HttpResponse<String> reply = post("/darm/mcp?project=attic", token("alice", Right.WRITE, Right.FORGET), """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "forget", "arguments": {"claim": "The lamp is green."}}}
                 """);
 
+        assertThat(reply.body()).contains("taken back in all projects");
         assertThat(NODE.provenance.withdrawn).containsExactlyInAnyOrder("agent:alice/-/-/1", "agent:alice/attic/-/1");
         assertThat(NODE.forgotten).isEmpty();
     }
