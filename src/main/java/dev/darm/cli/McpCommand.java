@@ -238,8 +238,10 @@ final class McpCommand implements Callable<Integer> {
     }
 
     private static void send(String message, PrintStream to) {
+        // in one piece, which print would not do
+        byte[] line = (message + "\n").getBytes(StandardCharsets.UTF_8);
         synchronized (to) {
-            to.print(message + "\n");
+            to.write(line, 0, line.length);
             to.flush();
         }
     }
