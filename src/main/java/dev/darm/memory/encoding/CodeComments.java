@@ -20,9 +20,12 @@ final class CodeComments {
     /** In lines. */
     private static final int LONGEST_BLOCK = 12;
 
-    private static final Pattern OPENS = Pattern.compile("(?:^|\\s)/\\*\\*?(?=\\s|$)");
+    /** Behind code only before words: a command may end with all that is in the root folder. */
+    private static final Pattern OPENS = Pattern.compile("^/\\*\\*?(?=\\s|$)|\\s/\\*\\*?(?= \\p{L})");
+
+    private static final Pattern COMMENTED = Pattern.compile("//|#");
     private static final Pattern MARGIN = Pattern.compile("^\\*(?!/)");
-    private static final Pattern TAG = Pattern.compile("\\s@\\p{L}");
+    private static final Pattern TAG = Pattern.compile("(?m)^ *@\\p{L}");
 
     /** Code that names something. */
     private static final Pattern NAMES = Pattern.compile("(?:[$>] )?([\\p{L}./][^`]*?)[\\s,;{(\\[\\\\]*");
@@ -95,16 +98,23 @@ final class CodeComments {
 
     /** The line with the index {@code at}. A comment in the manner of C that begins there, and ends a line, is written as one behind two slashes, without its tags. */
     private static Line line(List<String> lines, int at, int to) {
-        String line = lines.get(at).length() > LONGEST_LINE ? "" : lines.get(at).strip();
+        String line = stripped(lines.get(at));
         Matcher opens = OPENS.matcher(line);
-        if (!opens.find() || line.lastIndexOf("//", opens.start()) >= 0) return new Line(line, at);
+        if (!opens.find() || COMMENTED.matcher(line).region(0, opens.start()).find()) return new Line(line, at);
         StringBuilder text = new StringBuilder(line.substring(opens.end()));
         int last = at;
-        while (text.indexOf("*/") < 0 && last + 1 < Math.min(to, at + LONGEST_BLOCK))
-            text.append(' ').append(MARGIN.matcher(lines.get(++last).strip()).replaceFirst(""));
-        int end = text.indexOf("*/");
-        if (end < 0 || end != text.length() - 2) return new Line(line, at);
-        String words = TAG.split(text.substring(0, end), 2)[0].strip();
+        while (text.indexOf("*/") < 0 && last + 1 < Math.min(to, at + LONGEST_BLOCK) && !isComment(lines.get(last + 1)))
+            text.append('\n').append(MARGIN.matcher(stripped(lines.get(++last))).replaceFirst(""));
+        int end = text.length() - 2;
+        if (end < 1 || text.indexOf("*/") != end || !Character.isWhitespace(text.charAt(end - 1)))
+            return new Line(line, at);
+        String words = Texts.folded(TAG.split(text.substring(0, end), 2)[0].replace('\n', ' '))
+                .strip();
         return new Line((line.substring(0, opens.start()) + " // " + words).strip(), last);
+    }
+
+    /** Empty for one that is too long. */
+    private static String stripped(String line) {
+        return line.length() > LONGEST_LINE ? "" : line.strip();
     }
 }

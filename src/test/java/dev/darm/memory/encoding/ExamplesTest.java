@@ -157,6 +157,32 @@ class ExamplesTest {
     }
 
     @Test
+    void patternsOfFilesAreNoCommentAndASignWithinOneCutsNothing() {
+        assertThat(claims("""
+                        # Lamp
+
+                        ```
+                        cd /srv/lamp
+                        du -sh /*
+                        # list only the folders that are here
+                        ls -d */
+                        pwd
+                        ```
+
+                        ```java
+                        Lamp lamp;
+                        Room room;
+                        /* Never use this with the @Shared annotation */
+                        lamp.dim();
+                        room.leave();
+                        ```
+                        """))
+                .anyMatch(claim -> claim.endsWith("`ls -d */`: list only the folders that are here."))
+                .anyMatch(claim -> claim.endsWith("Never use this with the @Shared annotation."))
+                .noneMatch(claim -> claim.contains("`du -sh"));
+    }
+
+    @Test
     void wordsWithoutAMarkLeadToTheCodeBelowThem() {
         assertThat(claims("# Lamp\n\nTest the link\n```\nlampctl ping\n```\n\n* Network\n\t```\n\tPort: 6881\n\t```\n"))
                 .containsExactly("Test the link: lampctl ping", "Network: Port: 6881");
