@@ -18,8 +18,8 @@ final class EncoderPresence {
 
     private State state = State.AWAITED;
 
-    /** Whether nothing listened at the last call. */
-    private boolean refused;
+    /** Whether the last call had no answer. */
+    private boolean silent;
 
     /** Whether it answered last; questions do not wait for one that did not. */
     boolean works() {
@@ -40,9 +40,9 @@ final class EncoderPresence {
     MeaningGap gap(int due) {
         return switch (state) {
             case NONE -> new MeaningGap(false, 0, true);
-            case AWAITED -> new MeaningGap(false, 0, refused);
+            case AWAITED -> new MeaningGap(false, 0, silent);
             case GONE -> new MeaningGap(true, 0, true);
-            case WORKS -> new MeaningGap(false, refused ? 0 : due, refused);
+            case WORKS -> new MeaningGap(false, due, silent);
         };
     }
 
@@ -52,7 +52,7 @@ final class EncoderPresence {
      * @param failure null when it answered
      */
     void probed(@Nullable Throwable failure) {
-        refused = failure != null && isRefusal(failure);
+        silent = failure != null;
     }
 
     /** @param failure of a call; null when it answered */

@@ -5,7 +5,7 @@ package dev.darm.memory.recall;
  *
  * @param encoderGone whether the machine's sentence encoder has answered before, and did not last
  * @param claims that it has still to read, 0 or more; 0 unless it answers
- * @param encoderSilent whether it is gone or nothing listens at its address, so that to wait for it is in vain
+ * @param encoderSilent whether the last call to it had no answer
  */
 public record MeaningGap(boolean encoderGone, int claims, boolean encoderSilent) {
 

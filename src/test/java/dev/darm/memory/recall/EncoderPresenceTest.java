@@ -29,7 +29,6 @@ class EncoderPresenceTest {
 
     @Test
     void aProbeTellsThatNoneRunsAndChangesNothingForQuestions() {
-        presence.probed(new TimeoutException());
         assertThat(presence.gap(5).encoderSilent()).isFalse();
 
         presence.probed(REFUSED);
@@ -39,8 +38,8 @@ class EncoderPresenceTest {
         presence.heard(null, NOPLogger.NOP_LOGGER);
         assertThat(presence.gap(5)).isEqualTo(new MeaningGap(false, 5, false));
 
-        presence.probed(REFUSED);
-        assertThat(presence.gap(5)).isEqualTo(new MeaningGap(false, 0, true));
+        presence.probed(new TimeoutException());
+        assertThat(presence.gap(5)).isEqualTo(new MeaningGap(false, 5, true));
     }
 
     @Test
