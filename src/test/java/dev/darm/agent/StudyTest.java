@@ -296,7 +296,7 @@ class StudyTest {
         TestProbe<LibraryMessage.Found> found = world.kit.createTestProbe(LibraryMessage.Found.class);
         document.passages()
                 .forEach(passage ->
-                        library.tell(new Library.FetchPassage(passage.uri(), passage.hash(), found.getRef())));
+                        library.tell(new Library.FetchPassage(passage.uri(), passage.hash(), "n1", found.getRef())));
 
         assertThat(found.receiveSeveralMessages(document.passages().size(), WHILE))
                 .extracting(one -> one.passage().orElseThrow())

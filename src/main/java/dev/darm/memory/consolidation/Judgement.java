@@ -182,7 +182,8 @@ final class Judgement extends AbstractBehavior<Judgement.Command> {
         for (SourceRef wanted : passages.values())
             getContext()
                     .pipeToSelf(
-                            sources.passages().passage(wanted),
+                            sources.passages()
+                                    .passage(wanted, judge.nomination().proposer()),
                             (passage, failed) ->
                                     new PassageCame(wanted.passage(), failed == null ? passage : Optional.empty()));
         documents.forEach(this::fetchDocument);

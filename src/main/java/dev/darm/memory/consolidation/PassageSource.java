@@ -18,8 +18,8 @@ import java.util.concurrent.CompletionStage;
 /** The source of a voter's evidence: its own copies, or those of other nodes, by what they must be. */
 public interface PassageSource {
 
-    /** The passage that {@code source} names; empty when no node that holds it answers. Whoever asks checks the hash. */
-    CompletionStage<Optional<Passage>> passage(SourceRef source);
+    /** The passage that {@code source} of a nomination by {@code proposer} names; empty when no node that holds it answers. Whoever asks checks the hash. */
+    CompletionStage<Optional<Passage>> passage(SourceRef source, String proposer);
 
     /** The newest version of a document that this node has heard of, with the time at which it was fed last: a copy may be of an earlier feeding. */
     CompletionStage<Optional<Document>> current(String uri);
@@ -28,10 +28,10 @@ public interface PassageSource {
     static PassageSource of(ActorRef<Library.Command> library, ActorSystem<?> system, Duration timeout) {
         return new PassageSource() {
             @Override
-            public CompletionStage<Optional<Passage>> passage(SourceRef source) {
+            public CompletionStage<Optional<Passage>> passage(SourceRef source, String proposer) {
                 return AskPattern.<Library.Command, LibraryMessage.Found>ask(
                                 library,
-                                me -> new Library.FetchPassage(source.uri(), source.passage(), me),
+                                me -> new Library.FetchPassage(source.uri(), source.passage(), proposer, me),
                                 timeout.multipliedBy(Judgement.PATIENCE),
                                 system.scheduler())
                         .thenApply(LibraryMessage.Found::passage)

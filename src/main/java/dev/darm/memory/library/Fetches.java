@@ -8,6 +8,7 @@ import dev.darm.memory.library.LibraryMessage.Found;
 import dev.darm.memory.library.LibraryMessage.Here;
 import dev.darm.memory.library.LibraryMessage.Overdue;
 import dev.darm.world.Effects;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,15 +20,33 @@ import java.util.function.LongSupplier;
 
 /**
  * The passages and documents that this node is fetching. It asks one node after the other, and the next when one has not got it or has been silent for {@link
- * LibraryCore#PATIENCE}. A late answer is taken as long as others are being asked: mostly only two nodes have it at all.
+ * LibraryCore#PATIENCE}. A late answer is taken as long as others are being asked, and of a passage for {@link #GRACE} after that: mostly only two nodes have it at all.
  */
 final class Fetches {
 
-    /**
-     * @param next the nodes that are still to be asked
-     * @param requests the numbers of those that were made; only the last has a timer
-     */
-    private record Fetch(Hash hash, boolean document, long ticket, ArrayDeque<String> next, List<Long> requests) {}
+    /** Not for a document, for which people wait. Chosen. */
+    private static final Duration GRACE = Duration.ofSeconds(6);
+
+    private static final class Fetch {
+        final Hash hash;
+        final boolean document;
+        final long ticket;
+
+        /** The nodes that are still to be asked. */
+        final ArrayDeque<String> next;
+
+        /** The numbers of its requests and of its grace; only the last has a timer. */
+        final List<Long> requests = new ArrayList<>();
+
+        boolean hadGrace;
+
+        Fetch(Hash hash, boolean document, long ticket, Collection<String> nodes) {
+            this.hash = hash;
+            this.document = document;
+            this.ticket = ticket;
+            this.next = new ArrayDeque<>(nodes);
+        }
+    }
 
     private final String self;
     private final LongSupplier numbers;
@@ -48,7 +67,7 @@ final class Fetches {
             long ticket,
             Collection<String> nodes,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
-        askNext(new Fetch(hash, document, ticket, new ArrayDeque<>(nodes), new ArrayList<>()), out);
+        askNext(new Fetch(hash, document, ticket, nodes), out);
     }
 
     /** These nodes have come into reach, and are asked after the others. */
@@ -83,15 +102,22 @@ final class Fetches {
 
     private void askNext(Fetch fetch, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         String node = fetch.next.poll();
-        if (node == null) {
-            end(fetch, new Found(Optional.empty(), Optional.empty()), out);
-            return;
-        }
-        long request = numbers.getAsLong();
-        fetch.requests.add(request);
-        unanswered.put(request, fetch);
-        out.schedule(LibraryCore.timer(request), LibraryCore.PATIENCE, new Overdue(request));
-        out.send(node, new Ask(self, request, fetch.hash, fetch.document));
+        if (node != null) {
+            long request = await(fetch, LibraryCore.PATIENCE, out);
+            out.send(node, new Ask(self, request, fetch.hash, fetch.document));
+        } else if (!fetch.document && !fetch.hadGrace && fetch.requests.stream().anyMatch(unanswered::containsKey)) {
+            fetch.hadGrace = true;
+            await(fetch, GRACE, out);
+        } else end(fetch, new Found(Optional.empty(), Optional.empty()), out);
+    }
+
+    /** Sets a timer, and gives its number. */
+    private long await(Fetch fetch, Duration time, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
+        long number = numbers.getAsLong();
+        fetch.requests.add(number);
+        unanswered.put(number, fetch);
+        out.schedule(LibraryCore.timer(number), time, new Overdue(number));
+        return number;
     }
 
     private void end(Fetch fetch, Found found, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {

@@ -77,8 +77,12 @@ public final class Library extends AbstractBehavior<Library.Command> {
         }
     }
 
-    /** A passage by its hash, from this node or another; {@code uri} tells which nodes are asked first. */
-    public record FetchPassage(String uri, Hash passage, ActorRef<Found> replyTo) implements Command {}
+    /**
+     * A passage of the document {@code uri} by its hash, from this node or another.
+     *
+     * @param reader a node that says that it has read it, and so is among the first that are asked
+     */
+    public record FetchPassage(String uri, Hash passage, String reader, ActorRef<Found> replyTo) implements Command {}
 
     /** A version of the document {@code uri} by its content hash, from this node or another. */
     public record FetchDocument(String uri, Hash content, ActorRef<Found> replyTo) implements Command {}
@@ -288,8 +292,9 @@ public final class Library extends AbstractBehavior<Library.Command> {
                 emptied.fed(document, world.elapsed());
                 tell(new LibraryMessage.Feed(document, last, shell.ticket(reply -> replyTo.tell((FeedReply) reply))));
             }
-            case FetchPassage(String uri, Hash passage, ActorRef<Found> replyTo) ->
-                tell(new LibraryMessage.WantPassage(uri, passage, shell.ticket(reply -> replyTo.tell(found(reply)))));
+            case FetchPassage(String uri, Hash passage, String readBy, ActorRef<Found> replyTo) ->
+                tell(new LibraryMessage.WantPassage(
+                        uri, passage, readBy, shell.ticket(reply -> replyTo.tell(found(reply)))));
             case FetchDocument(String uri, Hash content, ActorRef<Found> replyTo) ->
                 tell(new LibraryMessage.WantDocument(uri, content, shell.ticket(reply -> replyTo.tell(found(reply)))));
             case CurrentVersion(String uri, ActorRef<Current> replyTo) -> replyTo.tell(current(uri));

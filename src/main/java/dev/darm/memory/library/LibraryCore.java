@@ -50,6 +50,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -243,8 +245,9 @@ public final class LibraryCore {
         if (sparing.forget(now)) missing.powerChanged();
         switch (message) {
             case Feed feed -> onFeed(feed, now, out);
-            case WantPassage want -> onWant(want.uri(), want.passage(), false, want.ticket(), out);
-            case WantDocument want -> onWant(want.uri(), want.content(), true, want.ticket(), out);
+            case WantPassage want ->
+                onWant(want.uri(), Optional.of(want.reader()), want.passage(), false, want.ticket(), out);
+            case WantDocument want -> onWant(want.uri(), Optional.empty(), want.content(), true, want.ticket(), out);
             case InReach reach -> onInReach(reach, now, out);
             case StudyDone done -> onStudyDone(done, out);
             case StudyFailed failed -> studies.failed(failed.content());
@@ -352,31 +355,31 @@ public final class LibraryCore {
 
     private void onWant(
             String uri,
+            Optional<String> reader,
             Hash hash,
             boolean document,
             long ticket,
             Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Optional<Place> place = versions.place(hash, document);
         if (place.isPresent()) out.reply(ticket, new Located(-1, place, document));
-        else fetches.begin(hash, document, ticket, keepersFirst(uri, hash), out);
+        else fetches.begin(hash, document, ticket, keepersFirst(uri, reader, hash), out);
     }
 
     /**
-     * The other nodes in reach, in the order in which they are asked for something of the document {@code uri}. First come the one that said that it keeps the newest
-     * version, and the one that it would have given a copy, if they are heads with power to spare; {@code hash} picks which of the two, so that they share the work.
+     * The other nodes in reach, in the order in which they are asked for something of the document {@code uri}. First come the heads that are likely to keep it: its {@code
+     * reader}, the one that said so of the newest version, and the one that this would have given a copy. {@code hash} picks which of the first two begins, so that they share the work.
      */
-    private SequencedSet<String> keepersFirst(String uri, Hash hash) {
-        SequencedSet<String> nodes = new LinkedHashSet<>();
-        current.keeper(uri).ifPresent(keeper -> {
-            List<String> likely = new ArrayList<>(List.of(keeper));
-            othersThan(keeper, current.find(uri).orElseThrow().content()).stream()
-                    .limit(COPIES - 1)
-                    .forEach(likely::add);
-            Collections.rotate(likely, hash.hashCode());
-            likely.removeIf(node -> node.equals(self) || !heads.contains(node) || sparing.has(node));
-            likely.retainAll(inReach);
-            nodes.addAll(likely);
-        });
+    private SequencedSet<String> keepersFirst(String uri, Optional<String> reader, Hash hash) {
+        Optional<String> keeper = current.keeper(uri);
+        Optional<String> copy = keeper.map(node ->
+                othersThan(node, current.find(uri).orElseThrow().content()).peek());
+        List<String> likely = Stream.of(reader, keeper, copy)
+                .flatMap(Optional::stream)
+                .distinct()
+                .filter(node -> !node.equals(self) && heads.contains(node) && inReach.contains(node))
+                .collect(Collectors.toCollection(ArrayList::new));
+        Collections.rotate(likely.subList(0, Math.min(COPIES, likely.size())), hash.hashCode());
+        SequencedSet<String> nodes = new LinkedHashSet<>(sparing.last(likely));
         nodes.addAll(othersThan(self, hash));
         return nodes;
     }

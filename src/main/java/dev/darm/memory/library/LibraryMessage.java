@@ -29,8 +29,8 @@ public sealed interface LibraryMessage {
      */
     record Predecessor(Instant at, boolean same) {}
 
-    /** A passage of the document {@code uri} by its hash, from here or from another node. Answered by {@link Found}. */
-    record WantPassage(String uri, Hash passage, long ticket) implements LibraryMessage {}
+    /** A passage, as {@link Library.FetchPassage} asks for it. Answered by {@link Found}. */
+    record WantPassage(String uri, Hash passage, String reader, long ticket) implements LibraryMessage {}
 
     /** A version of the document {@code uri} by its content hash. Answered by {@link Found}. */
     record WantDocument(String uri, Hash content, long ticket) implements LibraryMessage {}

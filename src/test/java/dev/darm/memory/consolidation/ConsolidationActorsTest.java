@@ -575,7 +575,7 @@ final class ConsolidationActorsTest {
     private PassageSource source() {
         return new PassageSource() {
             @Override
-            public CompletionStage<Optional<Passage>> passage(SourceRef source) {
+            public CompletionStage<Optional<Passage>> passage(SourceRef source, String proposer) {
                 return CompletableFuture.completedStage(Optional.ofNullable(passages.get(source.passage())));
             }
 

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.darm.memory.claim.Document;
 import dev.darm.memory.claim.Passage;
+import dev.darm.memory.library.LibraryMessage.Catalogue;
+import dev.darm.memory.library.LibraryMessage.Entry;
 import dev.darm.memory.library.LibraryMessage.Found;
 import dev.darm.memory.library.LibraryMessage.Here;
 import dev.darm.memory.library.LibraryMessage.Overdue;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +95,39 @@ class FetchesTest {
     }
 
     @Test
+    void theAnswerOfASlowKeeperCountsAlsoWhenAllOthersHaveSaidNo() {
+        fleet.feed("node-5", lamps);
+        String asker = without(lamps);
+        fleet.silent.addAll(fleet.keepers(lamps));
+        fleet.tell(asker, new LibraryMessage.WantPassage(lamp.uri(), lamp.hash(), "node-5", TICKET));
+        long first = awaited(asker);
+        fleet.fireTimers(asker);
+        fleet.fireTimers(asker);
+        assertThat(fleet.told).hasSize(12);
+
+        fleet.tell(asker, new Here(first, Optional.of(lamp), Optional.empty()));
+
+        assertThat(fleet.node(asker).replies.get(TICKET)).isEqualTo(new Found(Optional.of(lamp), Optional.empty()));
+    }
+
+    @Test
+    void oneThatFalselySaysThatItKeepsADocumentCostsOneQuestionMoreAtMost() {
+        Document manual = document(
+                "manual", IntStream.range(0, 40).mapToObj(i -> "step " + i).toArray(String[]::new));
+        Instant at = fleet.feed("node-5", manual).orElseThrow().at();
+        List<String> others = new ArrayList<>(NAMES);
+        others.removeAll(fleet.keepers(manual));
+        String asker = others.getFirst();
+        fleet.tell(asker, new Catalogue(others.getLast(), List.of(new Entry(manual.uri(), manual.content(), at))));
+
+        for (Passage passage : manual.passages()) {
+            fleet.told.clear();
+            assertThat(fleet.passage(asker, passage, "node-5")).contains(passage);
+            assertThat(questions()).isLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
     void aLateRefusalTakesNoTimeFromTheNodeThatIsBeingAsked() {
         String asker = askSilentNodes();
         long first = awaited(asker);
@@ -107,7 +143,7 @@ class FetchesTest {
     void whereAllAreSilentItSaysSoOnce() {
         String asker = askSilentNodes();
         long first = awaited(asker);
-        for (int i = 0; i < 12; i++) fleet.fireTimers(asker);
+        for (int i = 0; i < 13; i++) fleet.fireTimers(asker);
 
         fleet.tell(asker, new Here(first, Optional.of(lamp), Optional.empty()));
 
@@ -120,7 +156,7 @@ class FetchesTest {
         String asker = without(lamps);
         fleet.silent.addAll(NAMES);
         fleet.silent.remove(asker);
-        fleet.tell(asker, new LibraryMessage.WantPassage(lamp.uri(), lamp.hash(), TICKET));
+        fleet.tell(asker, new LibraryMessage.WantPassage(lamp.uri(), lamp.hash(), "node-5", TICKET));
         return asker;
     }
 

@@ -125,8 +125,12 @@ final class LibraryFleet {
     }
 
     Optional<Passage> passage(String name, Passage wanted) {
+        return passage(name, wanted, name);
+    }
+
+    Optional<Passage> passage(String name, Passage wanted, String reader) {
         long ticket = nextTicket++;
-        tell(name, new LibraryMessage.WantPassage(wanted.uri(), wanted.hash(), ticket));
+        tell(name, new LibraryMessage.WantPassage(wanted.uri(), wanted.hash(), reader, ticket));
         LibraryMessage reply = Objects.requireNonNull(node(name).replies.get(ticket));
         return reply instanceof Located located ? node(name).found(located).passage() : ((Found) reply).passage();
     }
