@@ -11,11 +11,20 @@ import java.util.TreeSet;
 /**
  * Whom to ask for blocks: one peer at a time among those that say their chain is higher, in turn. A peer that does not
  * answer is passed over after {@link #PATIENCE_TICKS} ticks; one whose blocks do not hold, for {@link #DISTRUST_TICKS}.
+ *
+ * <p>On a narrow link an answer takes longer than that, and each further question brings one more copy, behind which the next answer waits. So the patience is twice the time
+ * of the last answer, and doubles when more peers in a row are silent than can lie. A peer that is heard meanwhile has no answer on its way, for its messages come in order.
  */
 final class CatchUp {
 
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
+
+    /** A mebibyte and the copies before it, at about 150 kbit/s. */
+    static final int MOST_PATIENCE_TICKS = 256;
+
+    /** In so many ticks of the wait a peer must be heard to be passed over early; in the first the question is on its way. */
+    private static final int TICKS_OF_TALK = 3;
 
     /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
     static final int TICKS_OF_SILENCE = 5;
@@ -32,6 +41,13 @@ final class CatchUp {
     private Optional<String> asked = Optional.empty();
     private String last = "";
     private int waited;
+    private int patience = PATIENCE_TICKS;
+    private int silentInARow;
+
+    /** Whether the peer that is being asked has told its height since the last tick, and in how many ticks of the wait it has. */
+    private boolean talks;
+
+    private int talked;
     private int ticks;
 
     /** The height of the own chain when blocks were asked for last. */
@@ -44,6 +60,7 @@ final class CatchUp {
     /** {@code peer} says that its chain reaches {@code height}; not heard when it is not connected. */
     void reached(String peer, long height) {
         if (peers.contains(peer)) reached.put(peer, height);
+        talks |= asked.equals(Optional.of(peer));
     }
 
     /** {@code peer} spoke of what follows {@code height}. */
@@ -94,9 +111,8 @@ final class CatchUp {
         if (asked.isPresent()) return Optional.empty();
         Optional<String> next = firstHigher(reached.tailMap(last, false).keySet(), own, least, whole)
                 .or(() -> firstHigher(reached.keySet(), own, least, whole));
-        asked = next;
+        next.ifPresent(this::await);
         if (next.isPresent()) askedAbove = own;
-        waited = 0;
         next.ifPresent(peer -> last = peer);
         return next;
     }
@@ -104,9 +120,15 @@ final class CatchUp {
     /** Asks {@code peer} and nobody else; false when somebody is being asked, or it is not in reach or not trusted. */
     boolean askOnly(String peer) {
         if (asked.isPresent() || !peers.contains(peer) || distrusted.containsKey(peer)) return false;
+        await(peer);
+        return true;
+    }
+
+    private void await(String peer) {
         asked = Optional.of(peer);
         waited = 0;
-        return true;
+        talks = false;
+        talked = 0;
     }
 
     /** The peer that is being asked. */
@@ -116,7 +138,10 @@ final class CatchUp {
 
     void answered(String peer, long height) {
         reached(peer, height);
-        if (asked.equals(Optional.of(peer))) asked = Optional.empty();
+        if (!asked.equals(Optional.of(peer))) return;
+        asked = Optional.empty();
+        patience = Math.clamp(2L * waited, PATIENCE_TICKS, MOST_PATIENCE_TICKS);
+        silentInARow = 0;
     }
 
     /**
@@ -141,12 +166,21 @@ final class CatchUp {
 
     /** Another tick; says who was asked and let it pass without an answer. */
     Optional<String> tick() {
-        Optional<String> late = asked.isPresent() && ++waited >= PATIENCE_TICKS ? asked : Optional.empty();
+        Optional<String> late = asked.isPresent() && givesUp() ? asked : Optional.empty();
         if (late.isPresent()) asked = Optional.empty();
         distrusted.replaceAll((peer, left) -> left - 1);
         distrusted.values().removeIf(left -> left <= 0);
         ticks++;
         return late;
+    }
+
+    /** Counts a tick of the wait. */
+    private boolean givesUp() {
+        if (talks) talked++;
+        talks = false;
+        if (++waited < patience) return talked >= TICKS_OF_TALK;
+        if (++silentInARow > peers.size() / 3) patience = Math.min(2 * patience, MOST_PATIENCE_TICKS);
+        return true;
     }
 
     /** The peers to tell at this tick that the chain reaches {@code own}: those not known to be as far, and the others in turn. */

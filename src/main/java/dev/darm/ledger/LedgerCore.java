@@ -85,7 +85,7 @@ public final class LedgerCore {
 
     private final Serving serving = new Serving();
     private final Lull lull = new Lull();
-    private final SortedSet<String> answered = new TreeSet<>();
+    private final Resending resending = new Resending();
     private SortedSet<String> connected = Collections.emptySortedSet();
     private final Regossip regossip;
     private ChainState state;
@@ -120,15 +120,8 @@ public final class LedgerCore {
         this.values = new BlockValues(state, rules, mempool::waits, settings.clockDrift());
         this.rotation = ProposerRotation.of(state.validators());
         this.watch = new RulesWatch(rules, mempool, state);
-        key.ifPresent(this::requireOwn);
+        key.ifPresent(own -> state.validators().requireOwn(node, own.publicKey()));
         this.consensus = takeSeat();
-    }
-
-    private void requireOwn(SigningKey own) {
-        Optional<ValidatorSet.Member> member = state.validators().find(own.publicKey());
-        if (member.isPresent() && !member.get().name().equals(node))
-            throw new IllegalArgumentException("the signing key of node " + node + " is enrolled for "
-                    + member.get().name() + "; every node has a key of its own");
     }
 
     /**
@@ -264,22 +257,23 @@ public final class LedgerCore {
         connected = Collections.unmodifiableSortedSet(others);
         following.connected(connected);
         for (String peer : connected) if (!before.contains(peer)) tellHeight(peer);
-        if (!before.containsAll(connected)) regossip.metAnother();
+        if (!before.containsAll(connected)) {
+            regossip.metAnother();
+            resending.forgetProposals();
+        }
         return done(now);
     }
 
     /** Time to tell the others how far the chain reaches, and what has waited for too long. */
     public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> tick(Instant now) {
-        answered.clear();
+        resending.tick();
         serving.tick().forEach(this::sendBlocks);
         following.tick();
         rejoining.tick(tip().height(), validators(), connected);
         following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
         // what found the mempool full, or was dropped from it, is brought again
         accused.values().forEach(evidence -> mempool.add(evidence.payload()));
-        TreeSet<String> seated = new TreeSet<>();
-        for (ValidatorSet.Member member : validators().members()) seated.add(member.name());
-        seated.retainAll(connected);
+        TreeSet<String> seated = new TreeSet<>(validators().among(connected));
         regossip.tick(mempool, settings.blockBytes(), seated, (to, all) -> to(to, new PeerMessage.Gossip(node, all)));
         if (consensus.isPresent() || tip().height() < reachedAtTick) following.askForBlocks();
         reachedAtTick = following.catchUp().highest();
@@ -369,7 +363,7 @@ public final class LedgerCore {
 
     private void spoken(String from, ConsensusMessage message, Instant now) {
         if (message.height() <= tip().height()) {
-            if (connected.contains(from) && answered.add(from)) sendBlocks(from, message.height());
+            help(from, message.height());
             return;
         }
         boolean useless =
@@ -406,7 +400,7 @@ public final class LedgerCore {
 
     private void stated(String from, RoundStatement statement, List<Block> blocks, Instant now) {
         if (statement.height() <= tip().height()) {
-            if (connected.contains(from) && answered.add(from)) sendBlocks(from, statement.height());
+            help(from, statement.height());
             return;
         }
         if (!genesis.hasFastPath()
@@ -446,8 +440,10 @@ public final class LedgerCore {
 
     private void said(ConsensusOutput<Block> output, Instant now) {
         switch (output) {
-            case ConsensusOutput.Offered<Block>(var offer) ->
-                toValidators(new PeerMessage.Spoken(node, BlockSigner.proposal(offer)));
+            case ConsensusOutput.Offered<Block>(var offer) -> {
+                if (resending.sends(offer.signature()))
+                    toValidators(new PeerMessage.Spoken(node, BlockSigner.proposal(offer)));
+            }
             case ConsensusOutput.Voted<Block>(Vote vote) -> toValidators(new PeerMessage.Spoken(node, vote));
             case ConsensusOutput.Certified<Block>(List<Vote> votes) -> toValidators(new PeerMessage.Polka(node, votes));
             case ConsensusOutput.Stated<Block>(PublicKey proposer, RoundStatement statement, List<Block> blocks) ->
@@ -496,6 +492,7 @@ public final class LedgerCore {
 
     /** Reacts to the blocks that were taken in since {@code before}. */
     private void goOn(ChainState before) {
+        resending.forgetProposals();
         watch.follow(before, state).forEach(effects::publish);
         if (watch.lack().isPresent()) consensus = Optional.empty();
         if (!validators().equals(before.validators())) succeed(before.validators());
@@ -583,14 +580,17 @@ public final class LedgerCore {
         effects.publish(new Said.Succeeded(tip().height(), before, validators()));
     }
 
+    private void help(String peer, long decided) {
+        if (connected.contains(peer) && resending.helps(peer, decided)) sendBlocks(peer, decided);
+    }
+
     private void sendBlocks(String peer, long first) {
         if (first < 1 || first > tip().height() || !serving.admits(peer, first, connected)) return;
         effects.send(peer, new Said.BlocksFrom(first));
     }
 
     private void toValidators(PeerMessage message) {
-        for (ValidatorSet.Member member : validators().members())
-            if (connected.contains(member.name())) to(member.name(), message);
+        for (String name : validators().among(connected)) to(name, message);
     }
 
     private void to(String peer, PeerMessage message) {

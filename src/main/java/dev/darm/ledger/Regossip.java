@@ -18,9 +18,6 @@ final class Regossip {
     /** In one message. */
     private static final int MOST_PAYLOADS = 1_024;
 
-    /** In ticks; a power of two. */
-    private static final int LONGEST_PAUSE = 8;
-
     /** For so many ticks a payload is left to the node that it came from. */
     private static final int LEFT_TO_ITS_NODE = 4;
 
@@ -34,7 +31,7 @@ final class Regossip {
             Optional<Payload> now = waiting.stream().findFirst();
             ticks = now.isPresent() && now.equals(first) ? ticks + 1 : 0;
             first = now;
-            return ticks < LONGEST_PAUSE ? Long.bitCount(ticks) == 1 : ticks % LONGEST_PAUSE == 0;
+            return ticks > 0 && Resending.isDue(ticks);
         }
     }
 
@@ -70,6 +67,6 @@ final class Regossip {
 
     /** A node has come into reach, and has heard nothing yet. One that comes and goes all the time does not keep the pauses at their shortest. */
     void metAnother() {
-        if (own.ticks >= LONGEST_PAUSE) own.ticks = 0;
+        if (own.ticks >= Resending.LONGEST_PAUSE) own.ticks = 0;
     }
 }

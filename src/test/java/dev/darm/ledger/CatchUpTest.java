@@ -2,9 +2,12 @@ package dev.darm.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CatchUpTest {
 
@@ -35,6 +38,70 @@ class CatchUpTest {
 
         assertThat(catchUp.highest()).isEqualTo(7);
         assertThat(catchUp.ask(0, false)).contains("beta");
+    }
+
+    /** All answers come through one link, one after the other, and nothing else is heard meanwhile. */
+    @ParameterizedTest
+    @CsvSource({"3, 1", "3, 5", "3, 20", "3, 50", "12, 20"})
+    void throughANarrowLinkFewAnswersComeTwice(int peers, int ticksAnAnswer) {
+        record Answer(String from, long first) {}
+        CatchUp catchUp = behind(peers);
+        ArrayDeque<Answer> link = new ArrayDeque<>();
+        long own = 0;
+        int carried = 0;
+
+        for (int tick = 1; own < 30 && tick < 10_000; tick++) {
+            long first = own + 1;
+            catchUp.ask(own, false).ifPresent(peer -> link.add(new Answer(peer, first)));
+            catchUp.tick();
+            if (tick % ticksAnAnswer != 0 || link.isEmpty()) continue;
+            Answer came = link.remove();
+            carried++;
+            catchUp.answered(came.from(), 30, came.first());
+            own = Math.max(own, came.first());
+        }
+
+        assertThat(own).isEqualTo(30);
+        assertThat(carried).isLessThanOrEqualTo(45);
+    }
+
+    @Test
+    void afterALongSilenceOneThatTalksAndDoesNotAnswerIsSoonPassedOver() {
+        CatchUp catchUp = behind(3);
+        for (int tick = 0; tick < 1_000; tick++) {
+            catchUp.ask(0, false);
+            catchUp.tick();
+        }
+        catchUp.ask(0, false);
+        String peer = catchUp.asked().orElseThrow();
+
+        for (int tick = 0; tick < 3; tick++) {
+            catchUp.reached(peer, 30);
+            catchUp.tick();
+        }
+
+        assertThat(catchUp.asked()).isEmpty();
+    }
+
+    @Test
+    void asManyAsCanLieAreSilentWithoutMoreTimeForTheNext() {
+        CatchUp catchUp = behind(12);
+        for (int silent = 0; silent < 4; silent++) {
+            assertThat(catchUp.ask(0, false)).isPresent();
+            for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
+        }
+
+        assertThat(catchUp.asked()).isEmpty();
+    }
+
+    /** One with so many peers, whose chains are 30 blocks high. */
+    private static CatchUp behind(int peers) {
+        CatchUp catchUp = new CatchUp();
+        TreeSet<String> names = new TreeSet<>();
+        for (int i = 0; i < peers; i++) names.add("node-" + i);
+        catchUp.connected(names);
+        names.forEach(name -> catchUp.reached(name, 30));
+        return catchUp;
     }
 
     @Test

@@ -164,9 +164,13 @@ class LedgerCoreTest {
         PeerMessage late = new PeerMessage.Spoken(
                 "edge-1", FourValidators.precommit(1, 1, 0, block("hello").hash()));
         tell(late);
+        core.tick(NOW);
+        tell(late);
         assertThat(answers()).isEmpty();
 
         done.addAll(core.connected(new TreeSet<>(List.of("beta", "edge-1")), NOW));
+        tell(late);
+        core.tick(NOW);
         tell(late);
 
         assertThat(answers()).containsExactly("edge-1");
@@ -219,11 +223,14 @@ class LedgerCoreTest {
     }
 
     @Test
-    void aNodeThatSpeaksOfACommittedHeightIsSentTheBlocksOncePerTick() {
+    void aNodeThatGoesOnSpeakingOfACommittedHeightIsSentTheBlocksOnce() {
         CommittedBlock committed = FourValidators.committed(GENESIS.tip(), "hello");
         tell(new PeerMessage.BlockResponse("beta", 1, List.of(committed)));
         assertThat(core.tip().height()).isEqualTo(1);
         done.clear();
+        hear("gamma", vote(0, 1, Optional.empty(), KEYS.get(2)));
+        assertThat(done).isEmpty();
+        core.tick(NOW);
 
         for (int round = 0; round < 3; round++) hear("gamma", vote(round, 1, Optional.empty(), KEYS.get(2)));
 

@@ -141,6 +141,19 @@ public record ValidatorSet(List<Member> members) implements Canonical {
         return members.stream().filter(member -> member.name.equals(name)).findFirst();
     }
 
+    /** The names of the members that are among {@code nodes}, in the order of the members. */
+    public List<String> among(Set<String> nodes) {
+        return members.stream().map(Member::name).filter(nodes::contains).toList();
+    }
+
+    /** @throws IllegalArgumentException when {@code key}, with which {@code node} signs, is enrolled for another */
+    public void requireOwn(String node, PublicKey key) {
+        Optional<Member> member = find(key);
+        if (member.isPresent() && !member.get().name.equals(node))
+            throw new IllegalArgumentException("the signing key of node " + node + " is enrolled for "
+                    + member.get().name + "; every node has a key of its own");
+    }
+
     /** Whether the node {@code name} has a seat under {@code key}. */
     public boolean enrols(String name, PublicKey key) {
         return find(name).filter(member -> member.key.equals(key)).isPresent();

@@ -213,10 +213,8 @@ public final class Consolidator extends PersistentActor<Consolidator.Command, Co
             case Consider(Nomination nomination, List<Disclosure> disclosures) ->
                 change(core, new ConsolidatorInput.Nominated(nomination, disclosures));
             case CountBallot(Ballot ballot) -> change(core, new ConsolidatorInput.BallotArrived(ballot));
-            case PeersAre(SortedMap<String, ActorRef<Command>> now) -> {
-                shell.peers().are(now);
-                yield Effect().none();
-            }
+            case PeersAre(SortedMap<String, ActorRef<Command>> now) ->
+                change(core, new ConsolidatorInput.Met(shell.peers().are(now)));
             case HeadsAre(ValidatorSet heads) -> {
                 quorum = quorum.of(heads);
                 yield change(core, new ConsolidatorInput.HeadsAre(heads));

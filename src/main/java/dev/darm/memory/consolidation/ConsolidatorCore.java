@@ -75,7 +75,9 @@ public final class ConsolidatorCore {
                 voter.decidesBy(quorum);
                 yield changed ? nominator.decidesBy(quorum) : List.of();
             }
-            case ConsolidatorInput.Rebroadcast(var nomination) -> nominator.askAgain(nomination);
+            case ConsolidatorInput.Rebroadcast(var nomination, int doublings) ->
+                nominator.askAgain(nomination, doublings);
+            case ConsolidatorInput.Met(var nodes) -> nominator.met(nodes);
             case ConsolidatorInput.VotingOver(var nomination) -> nominator.over(nomination, now);
             case ConsolidatorInput.Resubmit(var nomination) -> nominator.submitAgain(nomination);
         };

@@ -8,6 +8,7 @@ import dev.darm.memory.longterm.Disclosure;
 import dev.darm.memory.longterm.MemoryRules;
 import dev.darm.memory.longterm.Nomination;
 import java.util.List;
+import java.util.Set;
 
 /** An event for a {@link ConsolidatorCore}: from other heads, by this node's actors, by its own timers. */
 public sealed interface ConsolidatorInput {
@@ -59,7 +60,11 @@ public sealed interface ConsolidatorInput {
     /** The chain has these rules from the next block on. */
     record RulesAre(MemoryRules rules) implements ConsolidatorInput {}
 
-    record Rebroadcast(Hash nomination) implements ConsolidatorInput {}
+    /** These nodes have come into reach, or have started anew. */
+    record Met(Set<String> nodes) implements ConsolidatorInput {}
+
+    /** @param doublings of the pause that follows */
+    record Rebroadcast(Hash nomination, int doublings) implements ConsolidatorInput {}
 
     record VotingOver(Hash nomination) implements ConsolidatorInput {}
 

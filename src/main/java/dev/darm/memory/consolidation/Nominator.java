@@ -40,6 +40,9 @@ final class Nominator {
     /** The rounds of voting that retractions may fill before further ones have to wait in the library. Chosen. */
     private static final int ROUNDS_OF_RETRACTIONS = 20;
 
+    /** Of the pause before a nomination is repeated. Chosen. */
+    private static final int MOST_DOUBLINGS = 3;
+
     private static final int MAX_REJECTIONS = 1_000;
 
     private final HeadIdentity self;
@@ -196,26 +199,45 @@ final class Nominator {
         Hash id = nomination.nomination.id();
         Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
         effects.add(mark(ConsolidatorOutput.Standing.VOTING, claimsOf(nomination, allItems(nomination))));
-        effects.addAll(ask(nomination));
+        effects.addAll(ask(nomination, 0));
         effects.schedule("over:" + id, settings.pace().voteTimeout(), new ConsolidatorInput.VotingOver(id));
         return effects;
     }
 
-    private List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> ask(Open nomination) {
+    /** The pause doubles with each repetition: a head that has not answered is mostly busy, or the first copy still on its way. */
+    private List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> ask(Open nomination, int doublings) {
         Hash id = nomination.nomination.id();
-        Map<PublicKey, Ballot> answered = ballots.getOrDefault(id, new TreeMap<>());
         Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
-        for (ValidatorSet.Member head : quorum.electorate().members())
-            if (!answered.containsKey(head.key()))
-                effects.send(
-                        head.name(), new ConsolidatorOutput.Nominate(nomination.nomination, nomination.disclosures));
-        effects.schedule("again:" + id, settings.pace().rebroadcastEvery(), new ConsolidatorInput.Rebroadcast(id));
+        effects.addAll(send(nomination, _ -> true));
+        effects.schedule(
+                "again:" + id,
+                settings.pace().rebroadcastEvery().multipliedBy(1L << doublings),
+                new ConsolidatorInput.Rebroadcast(id, Math.min(doublings + 1, MOST_DOUBLINGS)));
         return effects;
     }
 
-    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> askAgain(Hash id) {
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> askAgain(Hash id, int doublings) {
         Open nomination = open.get(id);
-        return nomination == null || nomination.record.isPresent() ? List.of() : ask(nomination);
+        return nomination == null || nomination.record.isPresent() ? List.of() : ask(nomination, doublings);
+    }
+
+    /** These nodes have come into reach or started anew, and need not wait for the next repetition. */
+    List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> met(Set<String> nodes) {
+        Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
+        for (Open nomination : open.values())
+            if (nomination.record.isEmpty()) effects.addAll(send(nomination, nodes::contains));
+        return effects;
+    }
+
+    private List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> send(
+            Open nomination, Predicate<String> to) {
+        Map<PublicKey, Ballot> answered = ballots.getOrDefault(nomination.nomination.id(), new TreeMap<>());
+        Effects<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput> effects = new Effects<>();
+        for (ValidatorSet.Member head : quorum.electorate().members())
+            if (!answered.containsKey(head.key()) && to.test(head.name()))
+                effects.send(
+                        head.name(), new ConsolidatorOutput.Nominate(nomination.nomination, nomination.disclosures));
+        return effects;
     }
 
     List<Effect<ConsolidatorEvent, ConsolidatorInput, ConsolidatorOutput>> count(Ballot ballot, Instant now) {
