@@ -62,11 +62,18 @@ final class Reversal {
     private record TwoNames(String subject, String object) {
 
         /** Those right before and behind {@code verb}; each may follow a noun, and the verb may have two words: "The server Heron backs up the server Ibis." */
-        static Optional<TwoNames> around(String verb, List<String> said, String claim) {
+        static Optional<TwoNames> around(String verb, String question, List<String> said, String claim) {
             int at = verb(said, verb);
             if (at < 1 || at + 1 == said.size() || !isAName(said.get(at - 1), claim)) return Optional.empty();
-            boolean tied = PARTICLES.contains(said.get(at + 1)) || PREPOSITIONS.contains(said.get(at + 1));
-            List<String> behind = fromTheName(said.subList(at + (tied ? 2 : 1), said.size()), claim);
+            Optional<String> tie = Optional.of(said.get(at + 1)).filter(Reversal::ties);
+            // "from" turns "to" round, and "the Apollo manager" is no verb
+            if (!tie.equals(lowerCaseWords(question).stream()
+                            .filter(Reversal::ties)
+                            .findFirst())
+                    || !Set.of(verb, verb + "s", verb + "es", verb + "d", verb + "ed")
+                            .contains(said.get(at))
+                    || claim.toLowerCase(Locale.ROOT).contains(said.get(at) + ":")) return Optional.empty();
+            List<String> behind = fromTheName(said.subList(at + (tie.isPresent() ? 2 : 1), said.size()), claim);
             return behind.stream()
                     .findFirst()
                     .map(object -> new TwoNames(said.get(at - 1), object))
@@ -89,13 +96,13 @@ final class Reversal {
             List<String> named = fromTheName(clause, question);
             return isObject(bare(clause), said, claim)
                     || named.size() > 1
-                            && TwoNames.around(named.get(1), said, claim)
+                            && TwoNames.around(named.get(1), question, said, claim)
                                     .filter(two -> two.object.equals(named.getFirst()))
                                     .isPresent();
         }
         Matcher which = WHICH_DOES.matcher(question);
         if (which.matches()
-                && TwoNames.around(which.group(1), said, claim)
+                && TwoNames.around(which.group(1), question, said, claim)
                         .filter(two -> two.subject.equalsIgnoreCase(which.group(2)))
                         .isPresent()) return true;
         Matcher whose = WHOSE.matcher(question);
@@ -168,6 +175,10 @@ final class Reversal {
     private static List<String> fromTheName(List<String> words, String text) {
         int name = words.size() > 2 && words.getFirst().equals("the") && !isAName(words.get(1), text) ? 2 : 0;
         return name < words.size() && isAName(words.get(name), text) ? words.subList(name, words.size()) : List.of();
+    }
+
+    private static boolean ties(String word) {
+        return PARTICLES.contains(word) || PREPOSITIONS.contains(word);
     }
 
     private static List<String> bare(List<String> words) {

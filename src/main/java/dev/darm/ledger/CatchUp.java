@@ -12,19 +12,13 @@ import java.util.TreeSet;
  * Whom to ask for blocks: one peer at a time among those that say their chain is higher, in turn. A peer that does not
  * answer is passed over after {@link #PATIENCE_TICKS} ticks; one whose blocks do not hold, for {@link #DISTRUST_TICKS}.
  *
- * <p>On a narrow link an answer takes longer than that, and each further question brings one more copy, behind which the next answer waits. So the patience is twice the time
- * of the last answer, and doubles when more peers in a row are silent than can lie. A peer that is heard meanwhile has no answer on its way, for its messages come in order.
+ * <p>On a narrow link an answer takes longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
+ * that comes, or a later message of it does, for they come in order. A peer that stays silent costs the others nothing by that.
  */
 final class CatchUp {
 
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
-
-    /** A mebibyte and the copies before it, at about 150 kbit/s. */
-    static final int MOST_PATIENCE_TICKS = 256;
-
-    /** In so many ticks of the wait a peer must be heard to be passed over early; in the first the question is on its way. */
-    private static final int TICKS_OF_TALK = 3;
 
     /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
     static final int TICKS_OF_SILENCE = 5;
@@ -37,17 +31,14 @@ final class CatchUp {
     private final TreeMap<String, Long> reached = new TreeMap<>();
     private final TreeMap<String, Integer> distrusted = new TreeMap<>();
     private final TreeMap<String, Long> oldest = new TreeMap<>();
+
+    /** The tick in which each peer was asked whose answer may be on its way. */
+    private final TreeMap<String, Integer> owing = new TreeMap<>();
+
     private SortedSet<String> peers = Collections.emptySortedSet();
     private Optional<String> asked = Optional.empty();
     private String last = "";
     private int waited;
-    private int patience = PATIENCE_TICKS;
-    private int silentInARow;
-
-    /** Whether the peer that is being asked has told its height since the last tick, and in how many ticks of the wait it has. */
-    private boolean talks;
-
-    private int talked;
     private int ticks;
 
     /** The height of the own chain when blocks were asked for last. */
@@ -60,7 +51,8 @@ final class CatchUp {
     /** {@code peer} says that its chain reaches {@code height}; not heard when it is not connected. */
     void reached(String peer, long height) {
         if (peers.contains(peer)) reached.put(peer, height);
-        talks |= asked.equals(Optional.of(peer));
+        // an earlier message may have crossed the question
+        owing.computeIfPresent(peer, (_, since) -> ticks - since >= PATIENCE_TICKS ? null : since);
     }
 
     /** {@code peer} spoke of what follows {@code height}. */
@@ -111,24 +103,22 @@ final class CatchUp {
         if (asked.isPresent()) return Optional.empty();
         Optional<String> next = firstHigher(reached.tailMap(last, false).keySet(), own, least, whole)
                 .or(() -> firstHigher(reached.keySet(), own, least, whole));
-        next.ifPresent(this::await);
+        asked = next;
         if (next.isPresent()) askedAbove = own;
-        next.ifPresent(peer -> last = peer);
+        waited = 0;
+        next.ifPresent(peer -> {
+            last = peer;
+            owing.put(peer, ticks);
+        });
         return next;
     }
 
     /** Asks {@code peer} and nobody else; false when somebody is being asked, or it is not in reach or not trusted. */
     boolean askOnly(String peer) {
         if (asked.isPresent() || !peers.contains(peer) || distrusted.containsKey(peer)) return false;
-        await(peer);
-        return true;
-    }
-
-    private void await(String peer) {
         asked = Optional.of(peer);
         waited = 0;
-        talks = false;
-        talked = 0;
+        return true;
     }
 
     /** The peer that is being asked. */
@@ -138,10 +128,8 @@ final class CatchUp {
 
     void answered(String peer, long height) {
         reached(peer, height);
-        if (!asked.equals(Optional.of(peer))) return;
-        asked = Optional.empty();
-        patience = Math.clamp(2L * waited, PATIENCE_TICKS, MOST_PATIENCE_TICKS);
-        silentInARow = 0;
+        owing.remove(peer);
+        if (asked.equals(Optional.of(peer))) asked = Optional.empty();
     }
 
     /**
@@ -150,7 +138,8 @@ final class CatchUp {
      */
     void answered(String peer, long height, long first) {
         if (first > askedAbove) answered(peer, height);
-        else reached(peer, height);
+        else if (asked.equals(Optional.of(peer))) reached(peer, height);
+        else answered(peer, height);
     }
 
     void distrust(String peer) {
@@ -161,26 +150,18 @@ final class CatchUp {
     void connected(SortedSet<String> peers) {
         this.peers = peers;
         reached.keySet().retainAll(peers);
+        owing.keySet().retainAll(peers);
         if (asked.isPresent() && !peers.contains(asked.get())) asked = Optional.empty();
     }
 
     /** Another tick; says who was asked and let it pass without an answer. */
     Optional<String> tick() {
-        Optional<String> late = asked.isPresent() && givesUp() ? asked : Optional.empty();
+        Optional<String> late = asked.isPresent() && ++waited >= PATIENCE_TICKS ? asked : Optional.empty();
         if (late.isPresent()) asked = Optional.empty();
         distrusted.replaceAll((peer, left) -> left - 1);
         distrusted.values().removeIf(left -> left <= 0);
         ticks++;
         return late;
-    }
-
-    /** Counts a tick of the wait. */
-    private boolean givesUp() {
-        if (talks) talked++;
-        talks = false;
-        if (++waited < patience) return talked >= TICKS_OF_TALK;
-        if (++silentInARow > peers.size() / 3) patience = Math.min(2 * patience, MOST_PATIENCE_TICKS);
-        return true;
     }
 
     /** The peers to tell at this tick that the chain reaches {@code own}: those not known to be as far, and the others in turn. */
@@ -194,7 +175,8 @@ final class CatchUp {
     private Optional<String> firstHigher(Iterable<String> peers, long own, long least, boolean whole) {
         for (String peer : peers) {
             if (whole && oldest.getOrDefault(peer, 1L) > own + 1) continue;
-            if (height(peer) > least && !distrusted.containsKey(peer)) return Optional.of(peer);
+            if (height(peer) > least && !distrusted.containsKey(peer) && !owing.containsKey(peer))
+                return Optional.of(peer);
         }
         return Optional.empty();
     }

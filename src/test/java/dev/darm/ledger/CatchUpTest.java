@@ -43,14 +43,14 @@ class CatchUpTest {
     /** All answers come through one link, one after the other, and nothing else is heard meanwhile. */
     @ParameterizedTest
     @CsvSource({"3, 1", "3, 5", "3, 20", "3, 50", "12, 20"})
-    void throughANarrowLinkFewAnswersComeTwice(int peers, int ticksAnAnswer) {
+    void throughANarrowLinkNoMoreAnswersComeThanOneOfEachPeer(int peers, int ticksAnAnswer) {
         record Answer(String from, long first) {}
         CatchUp catchUp = behind(peers);
         ArrayDeque<Answer> link = new ArrayDeque<>();
         long own = 0;
         int carried = 0;
 
-        for (int tick = 1; own < 30 && tick < 10_000; tick++) {
+        for (int tick = 1; own < 30 && tick < 20_000; tick++) {
             long first = own + 1;
             catchUp.ask(own, false).ifPresent(peer -> link.add(new Answer(peer, first)));
             catchUp.tick();
@@ -62,36 +62,35 @@ class CatchUpTest {
         }
 
         assertThat(own).isEqualTo(30);
-        assertThat(carried).isLessThanOrEqualTo(45);
+        assertThat(carried).isLessThanOrEqualTo(30 * peers);
     }
 
     @Test
-    void afterALongSilenceOneThatTalksAndDoesNotAnswerIsSoonPassedOver() {
-        CatchUp catchUp = behind(3);
+    void oneThatIsHeardAndHasNotAnsweredIsAskedAgain() {
+        CatchUp catchUp = behind(1);
+        String peer = catchUp.ask(0, false).orElseThrow();
+        catchUp.reached(peer, 30);
+        for (int tick = 0; tick < 10; tick++) catchUp.tick();
+        assertThat(catchUp.ask(0, false)).isEmpty();
+
+        catchUp.reached(peer, 30);
+
+        assertThat(catchUp.ask(0, false)).contains(peer);
+    }
+
+    @Test
+    void oneThatClaimsAHeightAndStaysSilentKeepsNobodyFromBeingAsked() {
+        CatchUp catchUp = new CatchUp();
+        catchUp.connected(new TreeSet<>(List.of("beta", "liar")));
+        catchUp.reached("liar", 1_000);
         for (int tick = 0; tick < 1_000; tick++) {
             catchUp.ask(0, false);
             catchUp.tick();
         }
-        catchUp.ask(0, false);
-        String peer = catchUp.asked().orElseThrow();
 
-        for (int tick = 0; tick < 3; tick++) {
-            catchUp.reached(peer, 30);
-            catchUp.tick();
-        }
+        catchUp.reached("beta", 1);
 
-        assertThat(catchUp.asked()).isEmpty();
-    }
-
-    @Test
-    void asManyAsCanLieAreSilentWithoutMoreTimeForTheNext() {
-        CatchUp catchUp = behind(12);
-        for (int silent = 0; silent < 4; silent++) {
-            assertThat(catchUp.ask(0, false)).isPresent();
-            for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
-        }
-
-        assertThat(catchUp.asked()).isEmpty();
+        assertThat(catchUp.ask(0, false)).contains("beta");
     }
 
     /** One with so many peers, whose chains are 30 blocks high. */
@@ -111,6 +110,7 @@ class CatchUpTest {
         catchUp.reached("beta", 500);
         catchUp.ask(0, false);
         for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
+        catchUp.reached("beta", 500);
         assertThat(catchUp.ask(0, false)).contains("beta");
 
         catchUp.answered("beta", 500, 1);

@@ -84,7 +84,8 @@ final class Fetches {
                 ? here.document().map(Document::content)
                 : here.passage().map(Passage::hash);
         boolean found = came.equals(Optional.of(fetch.hash));
-        if (!found && !isLast(here.request(), fetch)) return;
+        boolean awaited = isLast(here.request(), fetch) || fetch.hadGrace && waitsForNobody(fetch);
+        if (!found && !awaited) return;
         out.cancel(LibraryCore.timer(fetch.requests.getLast()));
         if (found) end(fetch, new Found(here.passage(), here.document()), out);
         else askNext(fetch, out);
@@ -94,6 +95,12 @@ final class Fetches {
     void overdue(long request, Effects<LibraryEvent, LibraryMessage, LibraryMessage> out) {
         Fetch fetch = unanswered.get(request);
         if (fetch != null && isLast(request, fetch)) askNext(fetch, out);
+    }
+
+    /** Whether only its grace is left. */
+    private boolean waitsForNobody(Fetch fetch) {
+        return fetch.next.isEmpty()
+                && fetch.requests.stream().filter(unanswered::containsKey).count() == 1;
     }
 
     private static boolean isLast(long request, Fetch fetch) {

@@ -111,6 +111,19 @@ class FetchesTest {
     }
 
     @Test
+    void whenTheLastSlowNodeSaysNoNothingMoreIsWaitedFor() {
+        fleet.silent.add("node-5");
+        fleet.tell("node-1", new LibraryMessage.WantPassage(lamp.uri(), lamp.hash(), "node-5", TICKET));
+        long first = awaited("node-1");
+        fleet.fireTimers("node-1");
+        assertThat(fleet.node("node-1").replies).doesNotContainKey(TICKET);
+
+        fleet.tell("node-1", new Here(first, Optional.empty(), Optional.empty()));
+
+        assertThat(fleet.node("node-1").replies.get(TICKET)).isEqualTo(new Found(Optional.empty(), Optional.empty()));
+    }
+
+    @Test
     void oneThatFalselySaysThatItKeepsADocumentCostsOneQuestionMoreAtMost() {
         Document manual = document(
                 "manual", IntStream.range(0, 40).mapToObj(i -> "step " + i).toArray(String[]::new));
