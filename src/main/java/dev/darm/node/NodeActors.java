@@ -29,6 +29,7 @@ import dev.darm.memory.encoding.EncodingSettings;
 import dev.darm.memory.library.Library;
 import dev.darm.memory.longterm.LongTermMemory;
 import dev.darm.memory.longterm.LongTermStatistics;
+import dev.darm.memory.recall.RecallNews;
 import dev.darm.memory.shortterm.MemorySettings;
 import dev.darm.model.Router;
 import dev.darm.model.RouterSettings;
@@ -171,6 +172,7 @@ final class NodeActors {
                         shared.longTerm(),
                         own.knowledge(),
                         own.recall(),
+                        limit -> RecallNews.onceHeard(context.getSystem(), limit),
                         chained.ledger(),
                         chained.broadcast(),
                         JournalFolder.of(context.getSystem())::settled,

@@ -79,6 +79,7 @@ public final class NodeParts {
     /**
      * Those who are asked.
      *
+     * @param recallAfterNews asks recall within a limit, behind all that long-term memory has published
      * @param journal completes when the journal has stored what it was given before
      * @param shortTermStore tells why short-term memory cannot store anything, when that is so
      * @param standstill tells that the node stood still, until it has heard that it is still a member
@@ -89,6 +90,7 @@ public final class NodeParts {
             ActorRef<LongTermMemory.Command> longTerm,
             ActorRef<KnowledgeKeeper.Command> knowledge,
             ActorRef<Recall.Command> recall,
+            java.util.function.Function<Duration, CompletionStage<RecallStatistics>> recallAfterNews,
             ActorRef<Validator.Command> ledger,
             ActorRef<Broadcaster.Command> broadcast,
             Supplier<CompletionStage<Void>> journal,
@@ -200,7 +202,7 @@ public final class NodeParts {
         return look(limit).thenApply(Look::whyNotReady);
     }
 
-    /** Asks all parts at once, and has their answers after {@code limit} at most. It never fails. */
+    /** Asks all parts at once, and has their answers after {@code limit} at most; at the end of a start, twice that. It never fails. */
     CompletionStage<Look> look(Duration limit) {
         Round round = new Round(limit);
         CompletionStage<Optional<LedgerStatus>> ledger =
@@ -235,7 +237,23 @@ public final class NodeParts {
                                 status,
                                 remembered,
                                 recalled)))
+                .thenCompose(look -> onceRecallKnows(look, round))
                 .thenApply(this::measureNode);
+    }
+
+    /** Recall hears later what memory has read. At a start that is all of the chain, and until then it would find what was withdrawn long ago. */
+    private CompletionStage<Look> onceRecallKnows(Look look, Round round) {
+        if (!look.starting() || look.whyBehind().isPresent()) return CompletableFuture.completedStage(look);
+        return round.hear(Part.RECALL, asked.recallAfterNews().apply(round.limit), PartCounts::of)
+                .thenApply(recalled -> new Look(
+                        look.membership(),
+                        look.starting(),
+                        look.awaited(),
+                        look.standstill(),
+                        round.trouble(),
+                        look.ledger(),
+                        look.longTerm(),
+                        recalled));
     }
 
     private int awaited() {

@@ -7,6 +7,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -96,6 +97,7 @@ class NodePartsTest {
                 })
                 .build());
         ActorRef<Recall.Command> recall = recall(true);
+        CompletionStage<Done> afterNews = CompletableFuture.completedFuture(Done.getInstance());
         ActorRef<LongTermMemory.Command> longTerm = longTerm(5, 5);
         ActorRef<Validator.Command> ledger = kit.spawn(Behaviors.receive(Validator.Command.class)
                 .onMessage(Validator.GetStatus.class, asked -> {
@@ -119,6 +121,8 @@ class NodePartsTest {
                                     })
                                     .build()),
                             recall,
+                            limit -> afterNews.thenCompose(_ -> AskPattern.<Recall.Command, RecallStatistics>ask(
+                                    recall, Recall.GetStatistics::new, limit, kit.scheduler())),
                             ledger,
                             kit.spawn(Behaviors.receive(Broadcaster.Command.class)
                                     .onMessage(Broadcaster.GetCounts.class, asked -> {
@@ -260,6 +264,17 @@ class NodePartsTest {
 
         assertThat(look(node).whyNotReady())
                 .hasValue("the index of what memory holds is being made; long-term memory has read 3 of 5 blocks");
+    }
+
+    @Test
+    void aNodeHasNotCaughtUpBeforeRecallHasHeardWhatMemoryHasRead() {
+        Node node = new Node();
+        assertThat(look(node).whyBehind()).isEmpty();
+
+        node.afterNews = CompletableFuture.failedFuture(new IllegalStateException("not in time"));
+
+        assertThat(look(node).whyBehind())
+                .hasValueSatisfying(why -> assertThat(why).startsWith("recall has not answered"));
     }
 
     /** A part that has much to do answers late, and a node that learns is ready all the same. */
