@@ -17,7 +17,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * until no broken link is left ({@link Cover}); Akka downs every node at an end of a broken link. With one broken link in a
  * cluster of four, that is one node instead of two, and the chain keeps its quorum.
  *
- * <p>Never downs a node that Akka would not, and spares none that a member who stays does not hear. Where broken links are such that
+ * <p>Never downs a node that Akka would not, and spares none that a member who stays does not hear, nor any on the smaller side of a cut. Where broken links are such that
  * Akka gives up and downs all nodes, the same few go. See {@code docs/decisions/0016-broken-links.md}.
  */
 final class SparingMajority extends DowningStrategy {
@@ -80,29 +80,36 @@ final class SparingMajority extends DowningStrategy {
     public scala.collection.immutable.Set<UniqueAddress> nodesToDown(Decision decision) {
         if (!decision.isIndirectlyConnected()) return akka.nodesToDown(decision);
         Set<UniqueAddress> indirect = CollectionConverters.asJava(akka.indirectlyConnected());
-        Set<UniqueAddress> leaving = leavingOf(indirect);
+        List<Reachability.Record> broken = brokenLinks();
+        Set<UniqueAddress> leaving = leavingOf(indirect, broken);
+        scala.collection.immutable.Set<UniqueAddress> byAkka;
         try {
-            Set<UniqueAddress> spared = new HashSet<>(indirect);
-            spared.removeAll(leaving);
-            return akka.nodesToDown(decision).removedAll(CollectionConverters.asScala(spared));
-        } catch (IllegalStateException e) {
+            byAkka = akka.nodesToDown(decision);
+        } catch (IllegalStateException _) {
             // Akka finds more broken links beyond these; they are decided on when these nodes are gone
             return CollectionConverters.asScala(leaving).toSet();
         }
+        // Akka keeps members that are missed only if they are the majority: then this side goes as a whole
+        if (broken.stream().anyMatch(link -> !byAkka.contains(link.subject()))) return byAkka;
+        Set<UniqueAddress> spared = new HashSet<>(indirect);
+        spared.removeAll(leaving);
+        return byAkka.removedAll(CollectionConverters.asScala(spared));
     }
 
-    /** Few of the {@code indirect}ly connected members, without whom nobody misses any of the others. */
-    private Set<UniqueAddress> leavingOf(Set<UniqueAddress> indirect) {
+    /** Who misses whom, among the members that stay: the links of who is down go with it. */
+    private List<Reachability.Record> brokenLinks() {
         Set<UniqueAddress> staying = CollectionConverters.asJava(akka.members(true, false)).stream()
                 .map(Member::uniqueAddress)
                 .collect(Collectors.toSet());
-        // the links of who is down go with it
-        List<Reachability.Record> broken = CollectionConverters.asJava(
-                        akka.reachability().records())
-                .stream()
+        return CollectionConverters.asJava(akka.reachability().records()).stream()
                 .filter(link -> staying.contains(link.observer()) && staying.contains(link.subject()))
-                .filter(link -> indirect.contains(link.subject()))
                 .toList();
+    }
+
+    /** Few of the {@code indirect}ly connected members, without whom nobody misses any of the others. */
+    private static Set<UniqueAddress> leavingOf(Set<UniqueAddress> indirect, List<Reachability.Record> links) {
+        List<Reachability.Record> broken =
+                links.stream().filter(link -> indirect.contains(link.subject())).toList();
         // of these links Akka downs one end only, so there is no choice
         Set<UniqueAddress> leaving = broken.stream()
                 .filter(link -> !indirect.contains(link.observer()))

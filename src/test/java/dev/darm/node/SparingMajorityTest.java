@@ -12,6 +12,7 @@ import akka.cluster.sbr.DowningStrategy;
 import akka.cluster.sbr.KeepMajority;
 import akka.util.Version;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -127,10 +128,40 @@ class SparingMajorityTest {
                 .isEmpty();
     }
 
+    @Test
+    void whoIsCutOffIsNotSparedBecauseOneWhoIsDownMissedIt() {
+        List<int[]> broken = List.of(new int[] {1, 2}, new int[] {1, 3}, new int[] {4, 1});
+
+        assertThat(downed(new SparingMajority("default", NO_ROLE, node(1)), 4, broken, Set.of(1), Set.of(4)))
+                .containsExactly(1);
+    }
+
+    @Test
+    void theSmallerSideGoesAsAWholeThoughItHasABrokenLink() {
+        List<int[]> broken = new ArrayList<>(List.of(new int[] {2, 3}, new int[] {3, 2}));
+        for (int here = 1; here <= 3; here++)
+            for (int there = 4; there <= 7; there++) broken.add(new int[] {here, there});
+
+        assertThat(sparing(7, broken, Set.of(1, 2, 3))).containsExactly(1, 2, 3);
+    }
+
+    /** All cases, since chance meets those that matter once in some thousand. */
+    @Test
+    void amongFourNoBrokenLinkIsLeftWhateverIsBrokenAndWhoeverIsDown() {
+        List<int[]> all = new ArrayList<>();
+        for (int one = 1; one <= 4; one++)
+            for (int other = 1; other <= 4; other++) if (one != other) all.add(new int[] {one, other});
+        for (int chosen = 0; chosen < 1 << all.size(); chosen++) {
+            List<int[]> broken = new ArrayList<>();
+            for (int i = 0; i < all.size(); i++) if ((chosen >> i & 1) == 1) broken.add(all.get(i));
+            // 1 decides, and the others differ only by their order
+            for (Set<Integer> down : List.<Set<Integer>>of(Set.of(), Set.of(2), Set.of(4), Set.of(2, 3)))
+                assertThatBrokenLinksGo(4, broken, down);
+        }
+    }
+
     @Property(tries = 1000)
-    void whileTwoWhoStayHaveABrokenLinkSomebodyIsDowned(
-            @ForAll long seed, @ForAll @IntRange(min = 2, max = 7) int count) {
-        Random random = new Random(seed);
+    void amongMoreNoBrokenLinkIsLeftEither(@ForAll Random random, @ForAll @IntRange(min = 5, max = 7) int count) {
         List<int[]> broken = new ArrayList<>();
         Set<Integer> down = new HashSet<>();
         for (int one = 1; one <= count; one++) {
@@ -139,9 +170,20 @@ class SparingMajorityTest {
                 if (one != other && random.nextInt(3) == 0) broken.add(new int[] {one, other});
         }
 
-        if (broken.stream().anyMatch(link -> !down.contains(link[0]) && !down.contains(link[1])))
-            assertThat(downed(new SparingMajority("default", NO_ROLE, node(1)), count, broken, Set.of(1), down))
-                    .isNotEmpty();
+        assertThatBrokenLinksGo(count, broken, down);
+    }
+
+    /** Decides until no two who stay have a broken link; each decision must down somebody. */
+    private static void assertThatBrokenLinksGo(int count, List<int[]> broken, Set<Integer> downAtFirst) {
+        Set<Integer> down = new HashSet<>(downAtFirst);
+        while (broken.stream().anyMatch(link -> !down.contains(link[0]) && !down.contains(link[1]))) {
+            Set<Integer> downed =
+                    downed(new SparingMajority("default", NO_ROLE, node(1)), count, broken, Set.of(1), down);
+            assertThat(down.addAll(downed))
+                    .as(() -> "somebody is downed where " + down + " are down and these are broken: "
+                            + Arrays.deepToString(broken.toArray()))
+                    .isTrue();
+        }
     }
 
     @Property(tries = 1000)
