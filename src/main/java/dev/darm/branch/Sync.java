@@ -56,7 +56,7 @@ public final class Sync {
     /**
      * @param announceEvery how often heads are announced at most, when they changed, but for very many records at once
      * @param repeatEvery how often they are announced although they did not, 0 for never
-     * @param timeout how long a pull waits for its answer
+     * @param timeout how long a pull waits for its answer at first; up to sixteen times as long where answers come late
      * @param tries how often a pull is said before it is left to the next announcement
      * @param answers how many requests of one peer are answered between two ticks
      */
@@ -78,6 +78,9 @@ public final class Sync {
     /** A peer that seems to have other heads is told these again after so many times the pause between announcements. */
     private static final int TOLD_AGAIN = 3;
 
+    /** The wait for the answer to a pull is doubled at most so often. */
+    private static final int MOST_DOUBLINGS = 4;
+
     /** The state of the synchronisation with one peer. */
     private static final class Peer {
         @Nullable
@@ -95,6 +98,9 @@ public final class Sync {
 
         /** Whether it has come, and is to be told this replica's heads at the next tick. */
         boolean isNew;
+
+        /** Of the timeout: one more for each that ran out, one less for each answer in time. On a narrow link a late answer is mostly on its way, and each pull adds a copy. */
+        int doublings;
 
         int tries;
         boolean exact;
@@ -157,6 +163,7 @@ public final class Sync {
             if (peer.isNew) effects.add(new SyncEffect.Send(entry.getKey(), announcement()));
             peer.isNew = false;
             if (peer.pull == null || !peer.due.isOver(now)) continue;
+            peer.doublings = Math.min(MOST_DOUBLINGS, peer.doublings + 1);
             if (peer.tries < settings.tries()) say(entry.getKey(), peer, peer.pull, now, effects);
             else endPull(peer);
         }
@@ -319,7 +326,7 @@ public final class Sync {
 
     private void say(String name, Peer peer, Pull pull, Instant now, List<SyncEffect> effects) {
         peer.pull = pull;
-        peer.due = Deadline.after(now, settings.timeout());
+        peer.due = Deadline.after(now, settings.timeout().multipliedBy(1L << peer.doublings));
         peer.tries++;
         effects.add(new SyncEffect.Send(name, pull));
     }
@@ -334,8 +341,9 @@ public final class Sync {
             Peer peer, String name, long session, Cursor next, boolean done, Instant now, List<SyncEffect> effects) {
         Pull pull = peer.pull;
         if (pull == null || pull.session() != session) return;
+        if (!done && !next.isAfter(pull.cursor())) return;
+        if (peer.tries == 1 && peer.doublings > 0) peer.doublings--;
         if (!done) {
-            if (!next.isAfter(pull.cursor())) return;
             peer.tries = 0;
             say(name, peer, new Pull(dag.branch(), self, session, next, known()), now, effects);
             return;
@@ -491,7 +499,9 @@ public final class Sync {
 
     /** {@code name} has come into reach, perhaps anew, and waits to hear what is here. It is a peer from now on. */
     void welcome(String name) {
-        peers.computeIfAbsent(name, any -> new Peer()).isNew = true;
+        Peer peer = peers.computeIfAbsent(name, _ -> new Peer());
+        peer.isNew = true;
+        peer.doublings = 0;
     }
 
     /** The peer left or was replaced: what it sent and still waits is dropped, and it is begun with anew. */

@@ -1,5 +1,6 @@
 package dev.darm.ledger;
 
+import dev.darm.world.SlowStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,15 +11,20 @@ import java.util.TreeSet;
 
 /**
  * Whom to ask for blocks: one peer at a time among those that say their chain is higher, in turn. A peer that does not
- * answer is passed over after {@link #PATIENCE_TICKS} ticks; one whose blocks do not hold, for {@link #DISTRUST_TICKS}.
+ * answer is passed over after {@link #PATIENCE_TICKS} ticks, or more where answers were slow ({@link SlowStart}); one whose blocks do not hold, for {@link #DISTRUST_TICKS} ticks.
  *
- * <p>On a narrow link an answer takes longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
+ * <p>On a narrow link an answer may take longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
  * that comes, or a later message of it does, for they come in order. A peer that stays silent costs the others nothing by that.
  */
 final class CatchUp {
 
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
+
+    /** Bytes of blocks after which the first answer is to end. */
+    static final int LEAST_BYTES = 16 << 10;
+
+    static final int MOST_BYTES = 1 << 20;
 
     /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
     static final int TICKS_OF_SILENCE = 5;
@@ -35,6 +41,7 @@ final class CatchUp {
     /** The tick in which each peer was asked whose answer may be on its way. */
     private final TreeMap<String, Integer> owing = new TreeMap<>();
 
+    private final SlowStart pace = new SlowStart(LEAST_BYTES, MOST_BYTES, PATIENCE_TICKS);
     private SortedSet<String> peers = Collections.emptySortedSet();
     private Optional<String> asked = Optional.empty();
     private String last = "";
@@ -52,7 +59,7 @@ final class CatchUp {
     void reached(String peer, long height) {
         if (peers.contains(peer)) reached.put(peer, height);
         // an earlier message may have crossed the question
-        owing.computeIfPresent(peer, (_, since) -> ticks - since >= PATIENCE_TICKS ? null : since);
+        owing.computeIfPresent(peer, (_, since) -> ticks - since >= pace.patience() ? null : since);
     }
 
     /** {@code peer} spoke of what follows {@code height}. */
@@ -118,12 +125,27 @@ final class CatchUp {
         if (asked.isPresent() || !peers.contains(peer) || distrusted.containsKey(peer)) return false;
         asked = Optional.of(peer);
         waited = 0;
+        owing.putIfAbsent(peer, ticks);
         return true;
     }
 
     /** The peer that is being asked. */
     Optional<String> asked() {
         return asked;
+    }
+
+    /** After so many bytes of blocks the answer to the next question is to end. */
+    int bytes() {
+        return pace.amount();
+    }
+
+    /**
+     * Blocks from {@code first} to {@code last} have come from {@code peer}, whose chain reaches {@code height}: sets the pace by how long that took. Not where another peer
+     * was quicker, so that one cannot slow it down by answering late. To be called before they are {@link #answered}.
+     */
+    void brought(String peer, long first, long last, long height) {
+        Integer since = owing.get(peer);
+        if (since != null && first > askedAbove) pace.answered(ticks - since, last < height);
     }
 
     void answered(String peer, long height) {
@@ -137,8 +159,7 @@ final class CatchUp {
      * the last one is still waited for: else each late answer would add a line of questions that goes on to the end of the chain.
      */
     void answered(String peer, long height, long first) {
-        if (first > askedAbove) answered(peer, height);
-        else if (asked.equals(Optional.of(peer))) reached(peer, height);
+        if (first <= askedAbove && asked.equals(Optional.of(peer))) reached(peer, height);
         else answered(peer, height);
     }
 
@@ -156,7 +177,7 @@ final class CatchUp {
 
     /** Another tick; says who was asked and let it pass without an answer. */
     Optional<String> tick() {
-        Optional<String> late = asked.isPresent() && ++waited >= PATIENCE_TICKS ? asked : Optional.empty();
+        Optional<String> late = asked.isPresent() && ++waited >= pace.patience() ? asked : Optional.empty();
         if (late.isPresent()) asked = Optional.empty();
         distrusted.replaceAll((peer, left) -> left - 1);
         distrusted.values().removeIf(left -> left <= 0);

@@ -33,8 +33,7 @@ final class Following {
         /** Takes in a verified run of abridged blocks that comes next, which leads to {@code next}. */
         void takeOver(ChainState next, List<AbridgedBlock> run, Instant now);
 
-        /** Asks {@code peer} for its blocks from height {@code first} on. */
-        void ask(String peer, long first);
+        void tell(String peer, PeerMessage message);
 
         /** Looks whether {@code block} shows that the chain is forked; only one of the tip's height, or of the next, can. */
         void lookForFork(String from, CommittedBlock block);
@@ -45,6 +44,7 @@ final class Following {
     /** The name in words for who pushed a block, whom the broadcast knows by what was pushed. */
     private static final String PUSHER = "who pushed it";
 
+    private final String node;
     private final Ledger ledger;
     private final ChainVerifier verifier;
     private final Optional<WayToTrust> way;
@@ -53,7 +53,9 @@ final class Following {
     private final EarlyBlocks early = new EarlyBlocks();
     private final TreeMap<String, String> strangers = new TreeMap<>();
 
-    Following(Ledger ledger, ChainVerifier verifier, LedgerSettings settings) {
+    /** @param node the name of this node */
+    Following(String node, Ledger ledger, ChainVerifier verifier, LedgerSettings settings) {
+        this.node = node;
         this.ledger = ledger;
         this.verifier = verifier;
         this.way = settings.trusted().map(WayToTrust::new);
@@ -145,6 +147,8 @@ final class Following {
 
     /** Takes blocks of another node in, each verified by its certificate and content. */
     void follow(String from, long height, List<CommittedBlock> blocks, Instant now) {
+        if (!blocks.isEmpty())
+            catchUp.brought(from, blocks.getFirst().height(), blocks.getLast().height(), height);
         if (seeksWay()) {
             show(
                     from,
@@ -222,6 +226,8 @@ final class Following {
 
     /** Takes blocks in that nobody keeps whole any more; an archive wants none of them. */
     void followRun(String from, long height, List<AbridgedBlock> run, Instant now) {
+        if (!run.isEmpty())
+            catchUp.brought(from, run.getFirst().height(), run.getLast().height(), height);
         if (keepBlocks > 0 && seeksWay()) {
             show(from, height, run.stream().map(AbridgedBlock::header).toList());
             if (seeksWay()) return;
@@ -258,7 +264,12 @@ final class Following {
             askTheWay(way.orElseThrow());
             return;
         }
-        catchUp.ask(tip().height(), keepBlocks == 0).ifPresent(peer -> ledger.ask(peer, tip().height() + 1));
+        catchUp.ask(tip().height(), keepBlocks == 0).ifPresent(peer -> ask(peer, tip().height() + 1));
+    }
+
+    private void ask(String peer, long first) {
+        if (catchUp.bytes() < CatchUp.MOST_BYTES) ledger.tell(peer, new PeerMessage.Takes(node, catchUp.bytes()));
+        ledger.tell(peer, new PeerMessage.BlockRequest(node, first));
     }
 
     /** One peer at a time shows the way, so that it is known who led astray. */
@@ -268,6 +279,6 @@ final class Following {
         if (!goesOn)
             catchUp.askBeyond(tip().height(), sought.goal().height() - 1, keepBlocks == 0)
                     .ifPresentOrElse(peer -> sought.follow(peer, tip()), sought::lose);
-        sought.guide().ifPresent(peer -> ledger.ask(peer, sought.next()));
+        sought.guide().ifPresent(peer -> ask(peer, sought.next()));
     }
 }

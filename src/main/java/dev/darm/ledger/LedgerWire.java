@@ -49,6 +49,7 @@ public final class LedgerWire implements WireTypes {
                 Validator.Greet.class,
                 RoundStatement.class,
                 Block.class,
-                PeerMessage.Stated.class);
+                PeerMessage.Stated.class,
+                PeerMessage.Takes.class);
     }
 }

@@ -31,7 +31,7 @@ final class Regossip {
             Optional<Payload> now = waiting.stream().findFirst();
             ticks = now.isPresent() && now.equals(first) ? ticks + 1 : 0;
             first = now;
-            return ticks > 0 && Resending.isDue(ticks);
+            return Resending.isDue(ticks);
         }
     }
 

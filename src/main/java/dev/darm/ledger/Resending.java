@@ -15,6 +15,9 @@ final class Resending {
     /** A power of two. */
     static final int LONGEST_PAUSE = 8;
 
+    /** Ticks between two offers of blocks to a peer that lacks more than one. */
+    private static final int FAR_BEHIND_PAUSE = 32;
+
     /** @param ticks in which it spoke of that height */
     private record Lag(long height, long ticks) {}
 
@@ -35,14 +38,17 @@ final class Resending {
         return repeat == 0 || repeat > 1 && isDue(repeat);
     }
 
-    /** Whether {@code peer}, which is in reach and has spoken of the decided {@code height}, is sent the blocks from there on. Not the first time: one vote always comes last. */
-    boolean helps(String peer, long height) {
+    /**
+     * Whether {@code peer}, which is in reach and has spoken of the decided {@code height}, is sent the blocks from there on. Not the first time: one vote always comes last. One that
+     * lacks more than the {@code last} block is told so at each tick and asks by itself, unless it does not have this node in reach.
+     */
+    boolean helps(String peer, long height, long last) {
         if (!heardInThisTick.add(peer)) return false;
         Lag lag = lags.merge(
                 peer,
                 new Lag(height, 0),
                 (before, now) -> before.height == height ? new Lag(height, before.ticks + 1) : now);
-        return lag.ticks > 0 && isDue(lag.ticks);
+        return height == last ? isDue(lag.ticks) : lag.ticks > 0 && lag.ticks % FAR_BEHIND_PAUSE == 0;
     }
 
     void tick() {

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -266,6 +267,29 @@ class SyncTest {
 
         assertThat(network.get("b").dag.size()).isEqualTo(20_000);
         assertThat(network.sent).isLessThan(2 * (20_000 / SyncMessage.MAX_RECORDS) + 20);
+    }
+
+    /** Each page takes twenty seconds, and all that follows it waits. */
+    @Test
+    void throughANarrowLinkFewPagesComeTwice() {
+        Network network = new Network(1, BranchDag.Limits.DEFAULT, "a", "b");
+        network.cut = _ -> true;
+        int pages = 12;
+        write(network.get("a"), Author.number(1), pages * SyncMessage.MAX_RECORDS);
+        ArrayDeque<Mail> link = new ArrayDeque<>();
+        network.cut = mail -> mail.to().equals("b") && link.add(mail);
+        Replica b = network.get("b");
+        int carried = 0;
+
+        while (b.dag.size() < network.get("a").dag.size() && carried < 3 * pages) {
+            boolean isPage = !link.isEmpty() && link.peek().message() instanceof SyncMessage.Push;
+            for (int tick = 0; tick < (isPage ? 200 : link.isEmpty() ? 1 : 0); tick++) network.run(10);
+            if (link.isEmpty() || !isPage && link.peek().message() instanceof SyncMessage.Push) continue;
+            if (isPage) carried++;
+            b.carryOut(b.sync.on(link.remove().message(), network.now));
+        }
+
+        assertThat(b.dag.size()).isEqualTo(network.get("a").dag.size());
     }
 
     /** {@code count} records under few signatures, unsent. */

@@ -93,6 +93,23 @@ class CatchUpTest {
         assertThat(catchUp.ask(0, false)).contains("beta");
     }
 
+    @Test
+    void oneWhoseAnswerComesAfterAnothersDoesNotSetThePace() {
+        CatchUp catchUp = behind(3);
+        String liar = catchUp.ask(0, false).orElseThrow();
+        for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
+        String quick = catchUp.ask(0, false).orElseThrow();
+        catchUp.brought(quick, 1, 10, 30);
+        catchUp.answered(quick, 30, 1);
+        String silent = catchUp.ask(10, false).orElseThrow();
+
+        catchUp.brought(liar, 1, 10, 30);
+
+        assertThat(catchUp.bytes()).isEqualTo(2 * CatchUp.LEAST_BYTES);
+        catchUp.tick();
+        assertThat(catchUp.tick()).contains(silent);
+    }
+
     /** One with so many peers, whose chains are 30 blocks high. */
     private static CatchUp behind(int peers) {
         CatchUp catchUp = new CatchUp();

@@ -271,9 +271,11 @@ public final class LedgerRun {
             PeerMessage message;
             switch (what) {
                 case Said.ToPeer(PeerMessage told) -> message = told;
-                case Said.BlocksFrom(long first) ->
+                case Said.BlocksFrom(long first, int bytes) ->
                     message = new PeerMessage.BlockResponse(
-                            name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, SETTINGS.responseBytes()));
+                            name,
+                            chain.height(),
+                            chain.blocks(first, Integer.MAX_VALUE, Math.min(bytes, SETTINGS.responseBytes())));
                 default -> {
                     return;
                 }

@@ -30,8 +30,8 @@ class ResendingTest {
     @Test
     void theLastVoteOfEachHeightBringsNoBlocks() {
         for (long height = 1; height < 10; height++) {
-            assertThat(resending.helps("slow", height)).isFalse();
-            assertThat(resending.helps("slow", height)).isFalse();
+            assertThat(resending.helps("slow", height, height)).isFalse();
+            assertThat(resending.helps("slow", height, height)).isFalse();
             resending.tick();
         }
     }
@@ -40,9 +40,18 @@ class ResendingTest {
     void oneThatStaysAtADecidedHeightIsHelpedEverMoreSeldom() {
         assertThat(IntStream.range(0, 30).filter(_ -> {
                     resending.tick();
-                    return resending.helps("stuck", 7);
+                    return resending.helps("stuck", 7, 7);
                 }))
                 .containsExactly(1, 2, 4, 8, 16, 24);
+    }
+
+    @Test
+    void oneThatIsFarBehindIsMostlyLeftToAskByItself() {
+        assertThat(IntStream.range(0, 70).filter(_ -> {
+                    resending.tick();
+                    return resending.helps("away", 7, 9);
+                }))
+                .containsExactly(32, 64);
     }
 
     private static Signature signature(int fill) {

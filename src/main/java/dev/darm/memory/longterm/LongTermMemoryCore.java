@@ -6,6 +6,7 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.world.Effect;
 import dev.darm.world.Effects;
+import dev.darm.world.SlowStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,12 +32,17 @@ public final class LongTermMemoryCore {
     /** A minute instead of two seconds. */
     private static final int MOST_DOUBLED = 5;
 
+    /** Bodies that are asked for in the first message; each has a kilobyte or two. */
+    private static final int FIRST_AT_ONCE = 16;
+
     private final RulesByHeight rules;
 
     /** The same for ever, see decision 0023. */
     private final long ballotWindow;
 
-    private final int fetchAtOnce;
+    /** Its ticks are the {@link #retryAfter}. */
+    private final SlowStart pace;
+
     private final Duration retryAfter;
     private final Engrams engrams;
 
@@ -67,6 +73,12 @@ public final class LongTermMemoryCore {
     /** Times that the wait for bodies has run out since one came, or the peers changed. */
     private int fruitless;
 
+    /** Ticks since a peer was last asked. */
+    private int waited;
+
+    /** Ticks since an answer last brought something or said that its node has nothing. */
+    private int silence;
+
     private long applied;
     private long chainHeight;
 
@@ -78,13 +90,13 @@ public final class LongTermMemoryCore {
     /**
      * @param first the rules of the chain before any change
      * @param fetchAtOnce the most bodies asked for in one message
-     * @param retryAfter until a body that did not come is asked for again
+     * @param retryAfter until a body that did not come is asked for again; up to six times as long where answers were slow
      */
     public LongTermMemoryCore(MemoryRules first, int fetchAtOnce, Duration retryAfter) {
         this.rules = new RulesByHeight(first);
         this.ballotWindow = first.ballotWindow();
         this.engrams = new Engrams(rules);
-        this.fetchAtOnce = fetchAtOnce;
+        this.pace = new SlowStart(Math.min(FIRST_AT_ONCE, fetchAtOnce), fetchAtOnce, 1);
         this.retryAfter = retryAfter;
         this.statistics = new StatisticsHistory(ballotWindow, first.growth());
     }
@@ -119,11 +131,14 @@ public final class LongTermMemoryCore {
                 // a node that sends gets the next request at once, and one that has none gives way to the next;
                 // the timer is for silent ones, and for when nobody has any
                 if (!wanted.isEmpty()) {
+                    pace.answered(silence, wanted.size() >= pace.amount());
+                    silence = 0;
                     inVain = 0;
                     vainRounds = 0;
                     fruitless = 0;
                     asking = false;
                 } else if (disclosures.isEmpty()) {
+                    silence = 0;
                     inVain++;
                     if (inVain < peers.size()) {
                         nextPeer++;
@@ -141,6 +156,8 @@ public final class LongTermMemoryCore {
                 yield askPeers();
             }
             case LongTermInput.AskAgain again -> {
+                silence = pending.isEmpty() ? 0 : silence + 1;
+                if (silence > 0 && vainRounds == 0 && ++waited < pace.patience()) yield List.of(nextTick());
                 asking = false;
                 inVain = 0;
                 fruitless = pending.isEmpty() ? 0 : fruitless + 1;
@@ -306,14 +323,20 @@ public final class LongTermMemoryCore {
     private List<Effect<Void, LongTermInput, LongTermOutput>> askPeers() {
         if (asking || pending.isEmpty()) return List.of();
         asking = true;
+        waited = 0;
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         if (!peers.isEmpty()) {
             String peer = List.copyOf(peers).get(Math.floorMod(nextPeer, peers.size()));
-            List<Hash> wanted = pending.keySet().stream().limit(fetchAtOnce).toList();
+            List<Hash> wanted = pending.keySet().stream().limit(pace.amount()).toList();
             effects.send(peer, new LongTermOutput.FetchBodies(wanted));
         }
-        effects.schedule("ask-again", retryAfter.multipliedBy(1L << vainRounds), new LongTermInput.AskAgain());
+        effects.add(nextTick());
         return effects;
+    }
+
+    private Effect<Void, LongTermInput, LongTermOutput> nextTick() {
+        return new Effect.Schedule<>(
+                "ask-again", retryAfter.multipliedBy(1L << vainRounds), new LongTermInput.AskAgain());
     }
 
     /** The height of the last block applied; the next to give is one more. */

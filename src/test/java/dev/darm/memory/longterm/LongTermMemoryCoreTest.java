@@ -150,6 +150,25 @@ final class LongTermMemoryCoreTest {
     }
 
     @Test
+    void afterASlowAnswerTheNextIsWaitedForLonger() {
+        core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
+        Disclosure port = says("The port is 1.", "a.md");
+        Disclosure mast = says("The mast is 9 metres high.", "a.md");
+        apply(
+                core,
+                List.of(),
+                record(NominationItem.Kind.PROMOTE, port, 0),
+                record(NominationItem.Kind.PROMOTE, mast, 0));
+        core.on(new LongTermInput.AskAgain());
+        core.on(new LongTermInput.BodiesSent(List.of(port)));
+
+        assertThat(outputs(core.on(new LongTermInput.AskAgain()))).isEmpty();
+        assertThat(outputs(core.on(new LongTermInput.AskAgain()))).isEmpty();
+        assertThat(outputs(core.on(new LongTermInput.AskAgain())))
+                .containsExactly(new LongTermOutput.FetchBodies(List.of(mast.commitment())));
+    }
+
+    @Test
     void whoHasNoneGivesWayToTheNextUntilAllWereAsked() {
         core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
         Disclosure port = says("The port is 1.", "a.md");
