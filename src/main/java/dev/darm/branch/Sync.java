@@ -501,6 +501,8 @@ public final class Sync {
     void welcome(String name) {
         Peer peer = peers.computeIfAbsent(name, _ -> new Peer());
         peer.isNew = true;
+        // a pull may have been lost with its last life
+        if (peer.doublings > 0 && peer.pull != null) peer.due = Deadline.PASSED;
         peer.doublings = 0;
     }
 

@@ -15,11 +15,17 @@ import java.util.TreeSet;
  *
  * <p>On a narrow link an answer may take longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
  * that comes, or a later message of it does, for they come in order. A peer that stays silent costs the others nothing by that.
+ *
+ * <p>The longer wait lasts only while more than a third of the peers are higher and no new one has come. So an honest one was asked in its turn and was no quicker, and liars cannot
+ * make the wait long by answering late.
  */
 final class CatchUp {
 
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
+
+    /** A block comes whole, and the largest takes 84 s at 100 kbit/s. */
+    private static final int MOST_PATIENCE_TICKS = 120;
 
     /** Bytes of blocks after which the first answer is to end. */
     static final int LEAST_BYTES = 16 << 10;
@@ -41,7 +47,10 @@ final class CatchUp {
     /** The tick in which each peer was asked whose answer may be on its way. */
     private final TreeMap<String, Integer> owing = new TreeMap<>();
 
-    private final SlowStart pace = new SlowStart(LEAST_BYTES, MOST_BYTES, PATIENCE_TICKS);
+    /** The tick in which each peer was first asked for what follows {@link #askedAbove}. */
+    private final TreeMap<String, Integer> askedAt = new TreeMap<>();
+
+    private final SlowStart pace = new SlowStart(LEAST_BYTES, MOST_BYTES, PATIENCE_TICKS, MOST_PATIENCE_TICKS);
     private SortedSet<String> peers = Collections.emptySortedSet();
     private Optional<String> asked = Optional.empty();
     private String last = "";
@@ -111,9 +120,12 @@ final class CatchUp {
         Optional<String> next = firstHigher(reached.tailMap(last, false).keySet(), own, least, whole)
                 .or(() -> firstHigher(reached.keySet(), own, least, whole));
         asked = next;
-        if (next.isPresent()) askedAbove = own;
         waited = 0;
+        if (3 * reached.values().stream().filter(height -> height > own).count() <= peers.size()) pace.losePatience();
         next.ifPresent(peer -> {
+            if (own != askedAbove) askedAt.clear();
+            askedAbove = own;
+            askedAt.putIfAbsent(peer, ticks);
             last = peer;
             owing.put(peer, ticks);
         });
@@ -125,7 +137,6 @@ final class CatchUp {
         if (asked.isPresent() || !peers.contains(peer) || distrusted.containsKey(peer)) return false;
         asked = Optional.of(peer);
         waited = 0;
-        owing.putIfAbsent(peer, ticks);
         return true;
     }
 
@@ -139,13 +150,18 @@ final class CatchUp {
         return pace.amount();
     }
 
+    /** Whether an answer is being waited for beyond the usual time, because the last one was slow. */
+    boolean waitsLonger() {
+        return asked.isPresent() && waited >= PATIENCE_TICKS;
+    }
+
     /**
-     * Blocks from {@code first} to {@code last} have come from {@code peer}, whose chain reaches {@code height}: sets the pace by how long that took. Not where another peer
-     * was quicker, so that one cannot slow it down by answering late. To be called before they are {@link #answered}.
+     * Verified blocks of {@code peer}, whose chain reaches {@code height}, have brought the own chain from {@code before} to {@code own}. Sets the pace by how long that took, if they were
+     * asked for.
      */
-    void brought(String peer, long first, long last, long height) {
-        Integer since = owing.get(peer);
-        if (since != null && first > askedAbove) pace.answered(ticks - since, last < height);
+    void brought(String peer, long before, long own, long height) {
+        Integer since = askedAt.get(peer);
+        if (since != null && before == askedAbove && own > before) pace.answered(ticks - since, own < height);
     }
 
     void answered(String peer, long height) {
@@ -169,7 +185,9 @@ final class CatchUp {
     }
 
     void connected(SortedSet<String> peers) {
+        if (!this.peers.containsAll(peers)) pace.losePatience();
         this.peers = peers;
+        askedAt.keySet().retainAll(peers);
         reached.keySet().retainAll(peers);
         owing.keySet().retainAll(peers);
         if (asked.isPresent() && !peers.contains(asked.get())) asked = Optional.empty();

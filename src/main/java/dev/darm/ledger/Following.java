@@ -147,8 +147,6 @@ final class Following {
 
     /** Takes blocks of another node in, each verified by its certificate and content. */
     void follow(String from, long height, List<CommittedBlock> blocks, Instant now) {
-        if (!blocks.isEmpty())
-            catchUp.brought(from, blocks.getFirst().height(), blocks.getLast().height(), height);
         if (seeksWay()) {
             show(
                     from,
@@ -162,6 +160,7 @@ final class Following {
                 from,
                 height,
                 blocks.isEmpty() ? Long.MAX_VALUE : blocks.getFirst().height());
+        long before = tip().height();
         for (CommittedBlock committed : blocks) {
             if (isStopped()) break;
             ledger.lookForFork(from, committed);
@@ -175,6 +174,7 @@ final class Following {
             ledger.commit(committed, now);
             takeEarly(now);
         }
+        catchUp.brought(from, before, tip().height(), height);
         askForBlocks();
     }
 
@@ -226,8 +226,6 @@ final class Following {
 
     /** Takes blocks in that nobody keeps whole any more; an archive wants none of them. */
     void followRun(String from, long height, List<AbridgedBlock> run, Instant now) {
-        if (!run.isEmpty())
-            catchUp.brought(from, run.getFirst().height(), run.getLast().height(), height);
         if (keepBlocks > 0 && seeksWay()) {
             show(from, height, run.stream().map(AbridgedBlock::header).toList());
             if (seeksWay()) return;
@@ -242,7 +240,9 @@ final class Following {
             if (followed.refusal().isPresent()) {
                 bad(from, run.getFirst().header(), followed.refusal().get());
             } else {
+                long before = tip().height();
                 ledger.takeOver(followed.state(), run, now);
+                catchUp.brought(from, before, tip().height(), height);
             }
         }
         catchUp.answered(
@@ -279,6 +279,6 @@ final class Following {
         if (!goesOn)
             catchUp.askBeyond(tip().height(), sought.goal().height() - 1, keepBlocks == 0)
                     .ifPresentOrElse(peer -> sought.follow(peer, tip()), sought::lose);
-        sought.guide().ifPresent(peer -> ask(peer, sought.next()));
+        sought.guide().ifPresent(peer -> ledger.tell(peer, new PeerMessage.BlockRequest(node, sought.next())));
     }
 }

@@ -19,7 +19,7 @@ import java.util.SortedSet;
  */
 final class Rejoining {
 
-    /** So many ticks without a block it waits at most, counted while a quorum is in reach. Chosen. */
+    /** So many ticks without a block it waits at most, counted while a quorum is in reach and no slow answer is waited for. Chosen. */
     static final int PATIENCE_TICKS = 10;
 
     private final String node;
@@ -57,7 +57,8 @@ final class Rejoining {
     void tick(long height, ValidatorSet validators, SortedSet<String> connected) {
         boolean moved = height > heightAtTick && heard.containsAll(connected);
         heightAtTick = height;
-        waited = !moved && lasts(height, validators, connected) && hasQuorum(validators, connected) ? waited + 1 : 0;
+        if (moved || !lasts(height, validators, connected) || !hasQuorum(validators, connected)) waited = 0;
+        else if (!catchUp.waitsLonger()) waited++;
         over |= waited >= PATIENCE_TICKS;
     }
 

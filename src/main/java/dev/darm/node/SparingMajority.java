@@ -17,7 +17,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * until no broken link is left ({@link Cover}); Akka downs every node at an end of a broken link. With one broken link in a
  * cluster of four, that is one node instead of two, and the chain keeps its quorum.
  *
- * <p>Never downs a node that Akka would not, and spares none that a member who stays does not hear, nor any on the smaller side of a cut. Where broken links are such that
+ * <p>Never downs a node that Akka would not, and spares none that a member who stays does not hear, nor any where Akka finds this the smaller side of a cut, nor itself when it misses most members. Where broken links are such that
  * Akka gives up and downs all nodes, the same few go. See {@code docs/decisions/0016-broken-links.md}.
  */
 final class SparingMajority extends DowningStrategy {
@@ -25,9 +25,12 @@ final class SparingMajority extends DowningStrategy {
     /** Decides. The resolver asks this object too, so what is heard goes to both. */
     private final KeepMajority akka;
 
+    private final UniqueAddress self;
+
     SparingMajority(String dataCenter, Option<String> role, UniqueAddress self) {
         super(dataCenter, self);
         this.akka = new KeepMajority(dataCenter, role, self);
+        this.self = self;
     }
 
     @Override
@@ -82,6 +85,9 @@ final class SparingMajority extends DowningStrategy {
         Set<UniqueAddress> indirect = CollectionConverters.asJava(akka.indirectlyConnected());
         List<Reachability.Record> broken = brokenLinks();
         Set<UniqueAddress> leaving = leavingOf(indirect, broken);
+        // Akka counts who was heard last through a third as on this side, though that third may be gone as well
+        if (2 * broken.stream().filter(link -> link.observer().equals(self)).count()
+                > akka.members(true, false).size()) leaving.add(self);
         scala.collection.immutable.Set<UniqueAddress> byAkka;
         try {
             byAkka = akka.nodesToDown(decision);

@@ -15,12 +15,10 @@ public final class SlowStart {
     /** One that takes more than these, by a smaller one. */
     private static final int LATE = 3;
 
-    /** The wait is never more than so many times the shortest: for so long a peer that says nothing keeps the next from being asked. */
-    private static final int MOST_PATIENT = 6;
-
     private final int least;
     private final int most;
     private final int leastPatience;
+    private final int mostPatience;
     private int amount;
     private int patience;
 
@@ -29,17 +27,18 @@ public final class SlowStart {
 
     /**
      * @param least the first and smallest amount, 1 to {@code most}
-     * @param leastPatience the first and shortest wait in ticks, 1 or more
+     * @param leastPatience the first and shortest wait in ticks, 1 to {@code mostPatience}
      * @throws IllegalArgumentException when one is out of its range
      */
-    public SlowStart(int least, int most, int leastPatience) {
-        if (least < 1 || least > most || leastPatience < 1)
+    public SlowStart(int least, int most, int leastPatience, int mostPatience) {
+        if (least < 1 || least > most || leastPatience < 1 || leastPatience > mostPatience)
             throw new IllegalArgumentException(
-                    "amounts of %d to %d and a wait of %d ticks; expected them to rise from 1 or more"
-                            .formatted(least, most, leastPatience));
+                    "amounts of %d to %d and waits of %d to %d ticks; expected them to rise from 1 or more"
+                            .formatted(least, most, leastPatience, mostPatience));
         this.least = least;
         this.most = most;
         this.leastPatience = leastPatience;
+        this.mostPatience = mostPatience;
         this.amount = least;
         this.patience = leastPatience;
     }
@@ -54,13 +53,18 @@ public final class SlowStart {
         return patience;
     }
 
+    /** The next answer is waited for as briefly as the first: those before tell nothing of it. */
+    public void losePatience() {
+        patience = leastPatience;
+    }
+
     /**
      * An answer came {@code ticks} after its question.
      *
      * @param full whether there was more than it held; a shorter one does not show what the link carries
      */
     public void answered(int ticks, boolean full) {
-        patience = Math.clamp(2L * ticks + 1, leastPatience, MOST_PATIENT * leastPatience);
+        patience = Math.clamp(2L * ticks + 1, leastPatience, mostPatience);
         latency = amount == least ? ticks : Math.min(latency, ticks);
         if (ticks > latency + LATE) amount = Math.max(least, amount / 2);
         else if (full && ticks <= latency + SOON) amount = Math.clamp(2L * amount, least, most);

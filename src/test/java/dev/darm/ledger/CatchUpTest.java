@@ -93,21 +93,78 @@ class CatchUpTest {
         assertThat(catchUp.ask(0, false)).contains("beta");
     }
 
-    @Test
-    void oneWhoseAnswerComesAfterAnothersDoesNotSetThePace() {
-        CatchUp catchUp = behind(3);
-        String liar = catchUp.ask(0, false).orElseThrow();
-        for (int tick = 0; tick < CatchUp.PATIENCE_TICKS; tick++) catchUp.tick();
-        String quick = catchUp.ask(0, false).orElseThrow();
-        catchUp.brought(quick, 1, 10, 30);
-        catchUp.answered(quick, 30, 1);
-        String silent = catchUp.ask(10, false).orElseThrow();
+    /** Blocks come whole and share the link; the peers tell their height at each tick, which may overtake them. */
+    @ParameterizedTest
+    @CsvSource({"3, 3", "3, 20", "12, 5"})
+    void afterTheFirstSlowBlockEachComesOnce(int peers, int ticksABlock) {
+        record Answer(String from, long first) {}
+        CatchUp catchUp = behind(peers);
+        ArrayDeque<Answer> link = new ArrayDeque<>();
+        long own = 0;
+        int carried = 0;
 
-        catchUp.brought(liar, 1, 10, 30);
+        for (int tick = 1; own < 30 && tick < 20_000; tick++) {
+            long first = own + 1;
+            catchUp.ask(own, false).ifPresent(peer -> link.add(new Answer(peer, first)));
+            catchUp.tick();
+            if (tick <= CatchUp.PATIENCE_TICKS) catchUp.reached("node-0", 30);
+            if (tick % ticksABlock != 0 || link.isEmpty()) continue;
+            Answer came = link.remove();
+            carried++;
+            catchUp.answered(came.from(), 30, came.first());
+            catchUp.brought(came.from(), own, Math.max(own, came.first()), 30);
+            own = Math.max(own, came.first());
+        }
+
+        assertThat(own).isEqualTo(30);
+        assertThat(carried).isLessThanOrEqualTo(30 + 2 * peers);
+    }
+
+    @Test
+    void anAnswerSetsThePaceThoughAnEarlierMessageOfItsPeerCameMeanwhile() {
+        CatchUp catchUp = behind(3);
+
+        String peer = catchUp.ask(0, false).orElseThrow();
+        for (int tick = 0; tick < 5; tick++) {
+            catchUp.tick();
+            catchUp.reached(peer, 30);
+        }
+        catchUp.brought(peer, 0, 10, 30);
 
         assertThat(catchUp.bytes()).isEqualTo(2 * CatchUp.LEAST_BYTES);
+    }
+
+    @Test
+    void aSlowAnswerMakesTheWaitLongerUntilAnotherPeerComes() {
+        CatchUp catchUp = behind(3);
+        answerLate(catchUp);
+        catchUp.ask(1, false);
+        for (int tick = 0; tick < 20; tick++) assertThat(catchUp.tick()).isEmpty();
+        assertThat(catchUp.waitsLonger()).isTrue();
+
+        catchUp.connected(new TreeSet<>(List.of("node-0", "node-1", "node-2", "new")));
+
+        assertThat(catchUp.tick()).isPresent();
+    }
+
+    @Test
+    void oneThatAloneSaysItIsHigherCannotMakeTheWaitLonger() {
+        CatchUp catchUp = behind(3);
+        catchUp.reached("node-1", 0);
+        catchUp.reached("node-2", 0);
+        answerLate(catchUp);
+
+        assertThat(catchUp.ask(1, false)).contains("node-0");
         catchUp.tick();
-        assertThat(catchUp.tick()).contains(silent);
+        assertThat(catchUp.tick()).contains("node-0");
+    }
+
+    /** The first block comes after half a minute. */
+    private static void answerLate(CatchUp catchUp) {
+        String peer = catchUp.ask(0, false).orElseThrow();
+        for (int tick = 0; tick < 30; tick++) catchUp.tick();
+        catchUp.answered(peer, 30, 1);
+        catchUp.brought(peer, 0, 1, 30);
     }
 
     /** One with so many peers, whose chains are 30 blocks high. */

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -70,6 +72,15 @@ class SparingMajorityTest {
 
     private static Set<Integer> akka(int count, List<int[]> broken, Set<Integer> seenBy) {
         return downed(new KeepMajority("default", NO_ROLE, node(1)), count, broken, seenBy);
+    }
+
+    /** Where Akka's strategy gives up, its resolver downs all. */
+    private static Set<Integer> akkaOrAll(int count, List<int[]> broken, Set<Integer> seenBy) {
+        try {
+            return akka(count, broken, seenBy);
+        } catch (IllegalStateException _) {
+            return IntStream.rangeClosed(1, count).boxed().collect(Collectors.toSet());
+        }
     }
 
     @Test
@@ -173,7 +184,7 @@ class SparingMajorityTest {
         assertThatBrokenLinksGo(count, broken, down);
     }
 
-    /** Decides until no two who stay have a broken link; each decision must down somebody. */
+    /** Decides until no two who stay have a broken link; each decision must down somebody, and who hears nobody is not spared. */
     private static void assertThatBrokenLinksGo(int count, List<int[]> broken, Set<Integer> downAtFirst) {
         Set<Integer> down = new HashSet<>(downAtFirst);
         while (broken.stream().anyMatch(link -> !down.contains(link[0]) && !down.contains(link[1]))) {
@@ -184,6 +195,10 @@ class SparingMajorityTest {
                             + Arrays.deepToString(broken.toArray()))
                     .isTrue();
         }
+        if (downAtFirst.isEmpty()
+                && broken.stream().filter(link -> link[0] == 1).count() == count - 1
+                && akkaOrAll(count, broken, Set.of(1)).contains(1))
+            assertThat(down).as(() -> Arrays.deepToString(broken.toArray())).contains(1);
     }
 
     @Property(tries = 1000)
@@ -197,14 +212,7 @@ class SparingMajorityTest {
             for (int other = 1; other <= count; other++)
                 if (one != other && random.nextInt(5) == 0) broken.add(new int[] {one, other});
         }
-        Set<Integer> akka;
-        try {
-            akka = akka(count, broken, seenBy);
-        } catch (IllegalStateException e) {
-            // the resolver catches it and downs all
-            akka = new TreeSet<>();
-            for (int i = 1; i <= count; i++) akka.add(i);
-        }
+        Set<Integer> akka = akkaOrAll(count, broken, seenBy);
         Set<Integer> sparing = sparing(count, broken, seenBy);
         assertThat(akka).containsAll(sparing);
         assertThat(sparing.isEmpty()).isEqualTo(akka.isEmpty());

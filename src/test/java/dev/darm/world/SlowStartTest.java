@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SlowStartTest {
 
-    private final SlowStart pace = new SlowStart(16, 1024, 2);
+    private final SlowStart pace = new SlowStart(16, 1024, 2, 12);
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 5, 30})
@@ -68,6 +68,6 @@ class SlowStartTest {
 
     @Test
     void amountsThatDoNotRiseAreRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new SlowStart(5, 4, 1));
+        assertThatIllegalArgumentException().isThrownBy(() -> new SlowStart(5, 4, 1, 1));
     }
 }

@@ -35,10 +35,15 @@ public final class LongTermMemoryCore {
     /** Bodies that are asked for in the first message; each has a kilobyte or two. */
     private static final int FIRST_AT_ONCE = 16;
 
+    /** Times {@link #retryAfter}. */
+    private static final int MOST_PATIENCE = 6;
+
     private final RulesByHeight rules;
 
     /** The same for ever, see decision 0023. */
     private final long ballotWindow;
+
+    private final int fetchAtOnce;
 
     /** Its ticks are the {@link #retryAfter}. */
     private final SlowStart pace;
@@ -73,6 +78,12 @@ public final class LongTermMemoryCore {
     /** Times that the wait for bodies has run out since one came, or the peers changed. */
     private int fruitless;
 
+    /** How many bodies were asked for last. */
+    private int askedFor;
+
+    /** Whether a node had none of the first few, so that the most are asked for: nobody may have those. */
+    private boolean looksFurther;
+
     /** Ticks since a peer was last asked. */
     private int waited;
 
@@ -96,7 +107,8 @@ public final class LongTermMemoryCore {
         this.rules = new RulesByHeight(first);
         this.ballotWindow = first.ballotWindow();
         this.engrams = new Engrams(rules);
-        this.pace = new SlowStart(Math.min(FIRST_AT_ONCE, fetchAtOnce), fetchAtOnce, 1);
+        this.pace = new SlowStart(Math.min(FIRST_AT_ONCE, fetchAtOnce), fetchAtOnce, 1, MOST_PATIENCE);
+        this.fetchAtOnce = fetchAtOnce;
         this.retryAfter = retryAfter;
         this.statistics = new StatisticsHistory(ballotWindow, first.growth());
     }
@@ -131,11 +143,17 @@ public final class LongTermMemoryCore {
                 // a node that sends gets the next request at once, and one that has none gives way to the next;
                 // the timer is for silent ones, and for when nobody has any
                 if (!wanted.isEmpty()) {
-                    pace.answered(silence, wanted.size() >= pace.amount());
+                    pace.answered(silence, askedFor >= pace.amount());
+                    // who sends them drop by drop does not stay the only one asked
+                    if (2 * wanted.size() < askedFor) nextPeer++;
+                    looksFurther = false;
                     silence = 0;
                     inVain = 0;
                     vainRounds = 0;
                     fruitless = 0;
+                    asking = false;
+                } else if (disclosures.isEmpty() && !looksFurther && askedFor < Math.min(pending.size(), fetchAtOnce)) {
+                    looksFurther = true;
                     asking = false;
                 } else if (disclosures.isEmpty()) {
                     silence = 0;
@@ -151,6 +169,8 @@ public final class LongTermMemoryCore {
             case LongTermInput.PeersAre(var names) -> {
                 peers.clear();
                 peers.addAll(names);
+                pace.losePatience();
+                silence = 0;
                 vainRounds = 0;
                 fruitless = 0;
                 yield askPeers();
@@ -327,7 +347,10 @@ public final class LongTermMemoryCore {
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         if (!peers.isEmpty()) {
             String peer = List.copyOf(peers).get(Math.floorMod(nextPeer, peers.size()));
-            List<Hash> wanted = pending.keySet().stream().limit(pace.amount()).toList();
+            List<Hash> wanted = pending.keySet().stream()
+                    .limit(looksFurther ? fetchAtOnce : pace.amount())
+                    .toList();
+            askedFor = wanted.size();
             effects.send(peer, new LongTermOutput.FetchBodies(wanted));
         }
         effects.add(nextTick());
