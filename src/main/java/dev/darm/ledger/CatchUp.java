@@ -1,6 +1,5 @@
 package dev.darm.ledger;
 
-import dev.darm.world.SlowStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,26 +10,15 @@ import java.util.TreeSet;
 
 /**
  * Whom to ask for blocks: one peer at a time among those that say their chain is higher, in turn. A peer that does not
- * answer is passed over after {@link #PATIENCE_TICKS} ticks, or more where answers were slow ({@link SlowStart}); one whose blocks do not hold, for {@link #DISTRUST_TICKS} ticks.
+ * answer is passed over after {@link #PATIENCE_TICKS} ticks; one whose blocks do not hold, for {@link #DISTRUST_TICKS}.
  *
- * <p>On a narrow link an answer may take longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
+ * <p>On a narrow link an answer takes longer than that, and each further question brings one more copy. So a peer is not asked again while its answer may be on its way: until
  * that comes, or a later message of it does, for they come in order. A peer that stays silent costs the others nothing by that.
- *
- * <p>The longer wait lasts only while more than a third of the peers are higher and no new one has come. So an honest one was asked in its turn and was no quicker, and liars cannot
- * make the wait long by answering late.
  */
 final class CatchUp {
 
     static final int PATIENCE_TICKS = 2;
     static final int DISTRUST_TICKS = 30;
-
-    /** A block comes whole, and the largest takes 84 s at 100 kbit/s. */
-    private static final int MOST_PATIENCE_TICKS = 120;
-
-    /** Bytes of blocks after which the first answer is to end. */
-    static final int LEAST_BYTES = 16 << 10;
-
-    static final int MOST_BYTES = 1 << 20;
 
     /** After so many ticks each peer is told how far the chain reaches, though it is as far itself. */
     static final int TICKS_OF_SILENCE = 5;
@@ -47,10 +35,6 @@ final class CatchUp {
     /** The tick in which each peer was asked whose answer may be on its way. */
     private final TreeMap<String, Integer> owing = new TreeMap<>();
 
-    /** The tick in which each peer was first asked for what follows {@link #askedAbove}. */
-    private final TreeMap<String, Integer> askedAt = new TreeMap<>();
-
-    private final SlowStart pace = new SlowStart(LEAST_BYTES, MOST_BYTES, PATIENCE_TICKS, MOST_PATIENCE_TICKS);
     private SortedSet<String> peers = Collections.emptySortedSet();
     private Optional<String> asked = Optional.empty();
     private String last = "";
@@ -68,7 +52,7 @@ final class CatchUp {
     void reached(String peer, long height) {
         if (peers.contains(peer)) reached.put(peer, height);
         // an earlier message may have crossed the question
-        owing.computeIfPresent(peer, (_, since) -> ticks - since >= pace.patience() ? null : since);
+        owing.computeIfPresent(peer, (_, since) -> ticks - since >= PATIENCE_TICKS ? null : since);
     }
 
     /** {@code peer} spoke of what follows {@code height}. */
@@ -120,12 +104,9 @@ final class CatchUp {
         Optional<String> next = firstHigher(reached.tailMap(last, false).keySet(), own, least, whole)
                 .or(() -> firstHigher(reached.keySet(), own, least, whole));
         asked = next;
+        if (next.isPresent()) askedAbove = own;
         waited = 0;
-        if (3 * reached.values().stream().filter(height -> height > own).count() <= peers.size()) pace.losePatience();
         next.ifPresent(peer -> {
-            if (own != askedAbove) askedAt.clear();
-            askedAbove = own;
-            askedAt.putIfAbsent(peer, ticks);
             last = peer;
             owing.put(peer, ticks);
         });
@@ -143,25 +124,6 @@ final class CatchUp {
     /** The peer that is being asked. */
     Optional<String> asked() {
         return asked;
-    }
-
-    /** After so many bytes of blocks the answer to the next question is to end. */
-    int bytes() {
-        return pace.amount();
-    }
-
-    /** Whether an answer is being waited for beyond the usual time, because the last one was slow. */
-    boolean waitsLonger() {
-        return asked.isPresent() && waited >= PATIENCE_TICKS;
-    }
-
-    /**
-     * Verified blocks of {@code peer}, whose chain reaches {@code height}, have brought the own chain from {@code before} to {@code own}. Sets the pace by how long that took, if they were
-     * asked for.
-     */
-    void brought(String peer, long before, long own, long height) {
-        Integer since = askedAt.get(peer);
-        if (since != null && before == askedAbove && own > before) pace.answered(ticks - since, own < height);
     }
 
     void answered(String peer, long height) {
@@ -185,9 +147,7 @@ final class CatchUp {
     }
 
     void connected(SortedSet<String> peers) {
-        if (!this.peers.containsAll(peers)) pace.losePatience();
         this.peers = peers;
-        askedAt.keySet().retainAll(peers);
         reached.keySet().retainAll(peers);
         owing.keySet().retainAll(peers);
         if (asked.isPresent() && !peers.contains(asked.get())) asked = Optional.empty();
@@ -195,7 +155,7 @@ final class CatchUp {
 
     /** Another tick; says who was asked and let it pass without an answer. */
     Optional<String> tick() {
-        Optional<String> late = asked.isPresent() && ++waited >= pace.patience() ? asked : Optional.empty();
+        Optional<String> late = asked.isPresent() && ++waited >= PATIENCE_TICKS ? asked : Optional.empty();
         if (late.isPresent()) asked = Optional.empty();
         distrusted.replaceAll((peer, left) -> left - 1);
         distrusted.values().removeIf(left -> left <= 0);

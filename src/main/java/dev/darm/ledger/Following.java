@@ -33,7 +33,8 @@ final class Following {
         /** Takes in a verified run of abridged blocks that comes next, which leads to {@code next}. */
         void takeOver(ChainState next, List<AbridgedBlock> run, Instant now);
 
-        void tell(String peer, PeerMessage message);
+        /** Asks {@code peer} for its blocks from height {@code first} on. */
+        void ask(String peer, long first);
 
         /** Looks whether {@code block} shows that the chain is forked; only one of the tip's height, or of the next, can. */
         void lookForFork(String from, CommittedBlock block);
@@ -44,7 +45,6 @@ final class Following {
     /** The name in words for who pushed a block, whom the broadcast knows by what was pushed. */
     private static final String PUSHER = "who pushed it";
 
-    private final String node;
     private final Ledger ledger;
     private final ChainVerifier verifier;
     private final Optional<WayToTrust> way;
@@ -53,9 +53,7 @@ final class Following {
     private final EarlyBlocks early = new EarlyBlocks();
     private final TreeMap<String, String> strangers = new TreeMap<>();
 
-    /** @param node the name of this node */
-    Following(String node, Ledger ledger, ChainVerifier verifier, LedgerSettings settings) {
-        this.node = node;
+    Following(Ledger ledger, ChainVerifier verifier, LedgerSettings settings) {
         this.ledger = ledger;
         this.verifier = verifier;
         this.way = settings.trusted().map(WayToTrust::new);
@@ -160,7 +158,6 @@ final class Following {
                 from,
                 height,
                 blocks.isEmpty() ? Long.MAX_VALUE : blocks.getFirst().height());
-        long before = tip().height();
         for (CommittedBlock committed : blocks) {
             if (isStopped()) break;
             ledger.lookForFork(from, committed);
@@ -174,7 +171,6 @@ final class Following {
             ledger.commit(committed, now);
             takeEarly(now);
         }
-        catchUp.brought(from, before, tip().height(), height);
         askForBlocks();
     }
 
@@ -240,9 +236,7 @@ final class Following {
             if (followed.refusal().isPresent()) {
                 bad(from, run.getFirst().header(), followed.refusal().get());
             } else {
-                long before = tip().height();
                 ledger.takeOver(followed.state(), run, now);
-                catchUp.brought(from, before, tip().height(), height);
             }
         }
         catchUp.answered(
@@ -264,12 +258,7 @@ final class Following {
             askTheWay(way.orElseThrow());
             return;
         }
-        catchUp.ask(tip().height(), keepBlocks == 0).ifPresent(peer -> ask(peer, tip().height() + 1));
-    }
-
-    private void ask(String peer, long first) {
-        if (catchUp.bytes() < CatchUp.MOST_BYTES) ledger.tell(peer, new PeerMessage.Takes(node, catchUp.bytes()));
-        ledger.tell(peer, new PeerMessage.BlockRequest(node, first));
+        catchUp.ask(tip().height(), keepBlocks == 0).ifPresent(peer -> ledger.ask(peer, tip().height() + 1));
     }
 
     /** One peer at a time shows the way, so that it is known who led astray. */
@@ -279,6 +268,6 @@ final class Following {
         if (!goesOn)
             catchUp.askBeyond(tip().height(), sought.goal().height() - 1, keepBlocks == 0)
                     .ifPresentOrElse(peer -> sought.follow(peer, tip()), sought::lose);
-        sought.guide().ifPresent(peer -> ledger.tell(peer, new PeerMessage.BlockRequest(node, sought.next())));
+        sought.guide().ifPresent(peer -> ledger.ask(peer, sought.next()));
     }
 }

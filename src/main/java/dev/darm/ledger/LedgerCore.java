@@ -83,7 +83,7 @@ public final class LedgerCore {
     /** How high others were known to be at the last tick. */
     private long reachedAtTick;
 
-    private final Serving serving;
+    private final Serving serving = new Serving();
     private final Lull lull = new Lull();
     private final Resending resending = new Resending();
     private SortedSet<String> connected = Collections.emptySortedSet();
@@ -112,11 +112,9 @@ public final class LedgerCore {
         this.rules = rules;
         this.settings = settings;
         this.nonces = nonces;
-        this.following =
-                new Following(node, new Taking(), new ChainVerifier(genesis, rules, settings.trusted()), settings);
+        this.following = new Following(new Taking(), new ChainVerifier(genesis, rules, settings.trusted()), settings);
         this.rejoining = new Rejoining(node, following.catchUp());
         this.regossip = new Regossip(node);
-        this.serving = new Serving(() -> tip().height(), (peer, blocks) -> effects.send(peer, blocks));
         this.hearing = new Hearing(genesis);
         this.mempool = new Mempool(settings.mempool());
         this.values = new BlockValues(state, rules, mempool::waits, settings.clockDrift());
@@ -227,8 +225,7 @@ public final class LedgerCore {
                 int onItsWay = !met ? 0 : consensus.isPresent() ? 1 : EarlyBlocks.MOST;
                 if (height > tip().height() + onItsWay) following.askForBlocks();
             }
-            case PeerMessage.Takes(String from, int bytes) -> serving.takes(from, bytes);
-            case PeerMessage.BlockRequest(String from, long first) -> serving.asked(from, first);
+            case PeerMessage.BlockRequest(String from, long first) -> sendBlocks(from, first);
             case PeerMessage.BlockResponse(String from, long height, List<CommittedBlock> blocks) ->
                 following.follow(from, height, blocks, now);
             case PeerMessage.RunResponse(String from, long height, List<AbridgedBlock> run) ->
@@ -259,7 +256,6 @@ public final class LedgerCore {
         SortedSet<String> before = connected;
         connected = Collections.unmodifiableSortedSet(others);
         following.connected(connected);
-        serving.connected(connected);
         for (String peer : connected) if (!before.contains(peer)) tellHeight(peer);
         if (!before.containsAll(connected)) {
             regossip.metAnother();
@@ -271,7 +267,7 @@ public final class LedgerCore {
     /** Time to tell the others how far the chain reaches, and what has waited for too long. */
     public List<Effect<LedgerEntry, ConsensusInput<Block>, Said>> tick(Instant now) {
         resending.tick();
-        serving.tick();
+        serving.tick().forEach(this::sendBlocks);
         following.tick();
         rejoining.tick(tip().height(), validators(), connected);
         following.catchUp().toTell(tip().height()).forEach(this::tellHeight);
@@ -541,8 +537,8 @@ public final class LedgerCore {
         }
 
         @Override
-        public void tell(String peer, PeerMessage message) {
-            to(peer, message);
+        public void ask(String peer, long first) {
+            to(peer, new PeerMessage.BlockRequest(node, first));
         }
 
         @Override
@@ -585,7 +581,12 @@ public final class LedgerCore {
     }
 
     private void help(String peer, long decided) {
-        if (connected.contains(peer) && resending.helps(peer, decided, tip().height())) serving.offer(peer, decided);
+        if (connected.contains(peer) && resending.helps(peer, decided, tip().height())) sendBlocks(peer, decided);
+    }
+
+    private void sendBlocks(String peer, long first) {
+        if (first < 1 || first > tip().height() || !serving.admits(peer, first, connected)) return;
+        effects.send(peer, new Said.BlocksFrom(first));
     }
 
     private void toValidators(PeerMessage message) {

@@ -49,7 +49,6 @@ public final class LedgerWire implements WireTypes {
                 Validator.Greet.class,
                 RoundStatement.class,
                 Block.class,
-                PeerMessage.Stated.class,
-                PeerMessage.Takes.class);
+                PeerMessage.Stated.class);
     }
 }

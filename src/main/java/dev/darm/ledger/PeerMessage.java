@@ -38,13 +38,7 @@ public sealed interface PeerMessage extends WireMessage {
     /** Asks for the committed blocks from height {@code first} on. */
     record BlockRequest(String from, long first) implements PeerMessage {}
 
-    /**
-     * The answer to the sender's next {@link BlockRequest} is to end after {@code bytes} of blocks, 16 KiB to 1 MiB. It is a message of its own so that a build that does not know
-     * it still answers the request.
-     */
-    record Takes(String from, int bytes) implements PeerMessage {}
-
-    /** Committed blocks in the order of their heights, asked for or not: up to about a mebibyte, but at least one. */
+    /** Committed blocks in the order of their heights, asked for or not: about a mebibyte, but at least one. */
     record BlockResponse(String from, long chainHeight, List<CommittedBlock> blocks) implements PeerMessage {}
 
     /** Abridged blocks, for who asked for some that the sender no longer has whole; the last has its certificate. */

@@ -19,7 +19,7 @@ import java.util.SortedSet;
  */
 final class Rejoining {
 
-    /** So many ticks without a block it waits at most, counted while a quorum is in reach and no slow answer is waited for. Chosen. */
+    /** So many ticks without a block it waits at most, counted while a quorum is in reach. Chosen. */
     static final int PATIENCE_TICKS = 10;
 
     private final String node;
@@ -57,8 +57,7 @@ final class Rejoining {
     void tick(long height, ValidatorSet validators, SortedSet<String> connected) {
         boolean moved = height > heightAtTick && heard.containsAll(connected);
         heightAtTick = height;
-        if (moved || !lasts(height, validators, connected) || !hasQuorum(validators, connected)) waited = 0;
-        else if (!catchUp.waitsLonger()) waited++;
+        waited = !moved && lasts(height, validators, connected) && hasQuorum(validators, connected) ? waited + 1 : 0;
         over |= waited >= PATIENCE_TICKS;
     }
 

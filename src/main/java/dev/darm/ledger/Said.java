@@ -15,8 +15,8 @@ public sealed interface Said {
 
     record ToPeer(PeerMessage message) implements Said {}
 
-    /** The blocks from height {@code first} on, which the shell reads from the chain until it has {@code bytes} of them. */
-    record BlocksFrom(long first, int bytes) implements Said {}
+    /** The blocks from height {@code first} on, which the shell reads from the chain. */
+    record BlocksFrom(long first) implements Said {}
 
     record News(LedgerNews news) implements Said {}
 

@@ -506,7 +506,7 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
         if (!shell.peers().has(peer)) return;
         switch (said) {
             case Said.ToPeer(PeerMessage message) -> say(peer, message);
-            case Said.BlocksFrom(long first, int bytes) -> tell(peer, from(first, pages.atMost(bytes)));
+            case Said.BlocksFrom(long first) -> tell(peer, from(first));
             case Said.News _, Said.Made _, Said.Warning _, Said.RulesNews _, Said.Forked _ -> {}
             case Said.Spread _, Said.Judged _ -> {}
         }
@@ -525,10 +525,10 @@ public final class Validator extends AbstractBehavior<Validator.Command> {
         shell.peers().tell(peer, new FromPeer(message));
     }
 
-    private PeerMessage from(long first, ChainPages page) throws IOException {
+    private PeerMessage from(long first) throws IOException {
         return first >= chain.oldest()
-                ? new PeerMessage.BlockResponse(node, chain.height(), page.blocks(first, Integer.MAX_VALUE))
-                : new PeerMessage.RunResponse(node, chain.height(), chain.run(first, page.bytes() / 2));
+                ? new PeerMessage.BlockResponse(node, chain.height(), pages.blocks(first, Integer.MAX_VALUE))
+                : new PeerMessage.RunResponse(node, chain.height(), chain.run(first, settings.responseBytes() / 2));
     }
 
     private void tellReach() {

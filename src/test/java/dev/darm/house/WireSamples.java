@@ -195,8 +195,7 @@ final class WireSamples {
                 new PeerMessage.BlockRequest("beta", 3),
                 new PeerMessage.BlockResponse("beta", 9, List.of(committed)),
                 new PeerMessage.RunResponse("beta", 9, List.of(AbridgedBlock.of(committed, true))),
-                new PeerMessage.Keeps("beta", 3),
-                new PeerMessage.Takes("beta", 20_000));
+                new PeerMessage.Keeps("beta", 3));
     }
 
     private static List<BroadcastMessage> broadcast() {

@@ -180,7 +180,6 @@ public final class BadPeerMessages implements Abused {
         sample(new PeerMessage.BlockResponse("beta", 2, List.of(first, next)));
         sample(new PeerMessage.RunResponse("beta", 2, List.of(abridged)));
         sample(new PeerMessage.Keeps("beta", 1));
-        sample(new PeerMessage.Takes("beta", 20_000));
         sample(new Validator.WithPass(new PeerMessage.Reached("beta", 1), Hash.of("guessed")));
         samples.add(wire.bytes(new Validator.Greet("beta", Hash.of("pass"), Hash.ZERO)));
     }
@@ -284,11 +283,7 @@ public final class BadPeerMessages implements Abused {
             case PeerMessage.BlockResponse(String from, long height, List<CommittedBlock> blocks) ->
                 blocks.contains(next);
             case PeerMessage.RunResponse(String from, long height, List<AbridgedBlock> run) -> run.contains(abridged);
-            case PeerMessage.Gossip _,
-                    PeerMessage.Reached _,
-                    PeerMessage.BlockRequest _,
-                    PeerMessage.Keeps _,
-                    PeerMessage.Takes _ -> false;
+            case PeerMessage.Gossip _, PeerMessage.Reached _, PeerMessage.BlockRequest _, PeerMessage.Keeps _ -> false;
         };
     }
 
@@ -405,7 +400,6 @@ public final class BadPeerMessages implements Abused {
                     if (said instanceof Said.BlocksFrom && ++served > Serving.TOTAL)
                         throw new AssertionError("blocks are sent " + served + " times between two ticks");
                     yield said instanceof Said.BlocksFrom
-                            || said instanceof Said.ToPeer(PeerMessage.Takes _)
                             || said instanceof Said.ToPeer(PeerMessage.BlockRequest request)
                             || said instanceof Said.ToPeer(PeerMessage.Reached greeting);
                 }

@@ -179,7 +179,8 @@ class LedgerCoreTest {
     private List<String> answers() {
         return done.stream()
                 .filter(effect -> effect
-                        instanceof Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(Party to, Said.BlocksFrom _))
+                        instanceof
+                        Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>(Party to, Said.BlocksFrom(long first)))
                 .map(effect ->
                         ((Party.Node) ((Effect.Send<LedgerEntry, ConsensusInput<Block>, Said>) effect).to()).name())
                 .toList();
@@ -233,28 +234,7 @@ class LedgerCoreTest {
 
         for (int round = 0; round < 3; round++) hear("gamma", vote(round, 1, Optional.empty(), KEYS.get(2)));
 
-        assertThat(done)
-                .containsExactly(
-                        new Effect.Send<>(new Party.Node("gamma"), new Said.BlocksFrom(1, CatchUp.LEAST_BYTES)));
-    }
-
-    @Test
-    void whoSaysWhatItTakesGetsThatOnceAndWhoSaysNothingGetsTheMost() {
-        tell(new PeerMessage.BlockResponse("beta", 1, List.of(FourValidators.committed(GENESIS.tip(), "hello"))));
-        done.clear();
-
-        tell(new PeerMessage.Takes("gamma", 40_000));
-        tell(new PeerMessage.BlockRequest("gamma", 1));
-        tell(new PeerMessage.BlockRequest("gamma", 1));
-        tell(new PeerMessage.Takes("gamma", -1));
-        tell(new PeerMessage.BlockRequest("gamma", 1));
-
-        Party gamma = new Party.Node("gamma");
-        assertThat(done)
-                .containsExactly(
-                        new Effect.Send<>(gamma, new Said.BlocksFrom(1, 40_000)),
-                        new Effect.Send<>(gamma, new Said.BlocksFrom(1, CatchUp.MOST_BYTES)),
-                        new Effect.Send<>(gamma, new Said.BlocksFrom(1, CatchUp.LEAST_BYTES)));
+        assertThat(done).containsExactly(new Effect.Send<>(new Party.Node("gamma"), new Said.BlocksFrom(1)));
     }
 
     @Test

@@ -313,10 +313,10 @@ public final class LedgerNet {
             if (!(to instanceof Party.Node(String peer))) return;
             PeerMessage message = switch (said) {
                 case Said.ToPeer(PeerMessage told) -> told;
-                case Said.BlocksFrom(long first, int bytes) ->
+                case Said.BlocksFrom(long first) ->
                     first >= chain.oldest()
                             ? new PeerMessage.BlockResponse(
-                                    name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, bytes))
+                                    name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, 1 << 20))
                             : new PeerMessage.RunResponse(name, chain.height(), chain.run(first, 1 << 10));
                 default -> throw new AssertionError(said);
             };

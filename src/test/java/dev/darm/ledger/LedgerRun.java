@@ -271,11 +271,9 @@ public final class LedgerRun {
             PeerMessage message;
             switch (what) {
                 case Said.ToPeer(PeerMessage told) -> message = told;
-                case Said.BlocksFrom(long first, int bytes) ->
+                case Said.BlocksFrom(long first) ->
                     message = new PeerMessage.BlockResponse(
-                            name,
-                            chain.height(),
-                            chain.blocks(first, Integer.MAX_VALUE, Math.min(bytes, SETTINGS.responseBytes())));
+                            name, chain.height(), chain.blocks(first, Integer.MAX_VALUE, SETTINGS.responseBytes()));
                 default -> {
                     return;
                 }

@@ -61,7 +61,6 @@ class LedgerWireTest {
                 new PeerMessage.BlockResponse("beta", 9, List.of(committed)),
                 new PeerMessage.RunResponse("beta", 9, List.of(AbridgedBlock.of(committed, true))),
                 new PeerMessage.Keeps("beta", 3),
-                new PeerMessage.Takes("beta", 20_000),
                 new PeerMessage.Stated(
                         "beta",
                         RoundStatement.sign(CHAIN, 1, 1, Optional.empty(), Optional.empty(), KEYS.get(1)),

@@ -16,11 +16,6 @@ import java.util.List;
  */
 public record ChainPages(Chain chain, int bytes, World world) {
 
-    /** The same with pages that end after {@code fewer} bytes, if that is sooner. */
-    public ChainPages atMost(int fewer) {
-        return new ChainPages(chain, Math.min(bytes, fewer), world);
-    }
-
     /** At most {@code max} blocks from {@code first} on, whole or abridged. */
     public List<BlockContent> contents(long first, int max) throws IOException {
         List<BlockContent> contents = new ArrayList<>();

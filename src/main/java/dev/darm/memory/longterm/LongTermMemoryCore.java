@@ -6,7 +6,6 @@ import dev.darm.memory.claim.SourceRef;
 import dev.darm.memory.claim.SourceScope;
 import dev.darm.world.Effect;
 import dev.darm.world.Effects;
-import dev.darm.world.SlowStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,22 +31,12 @@ public final class LongTermMemoryCore {
     /** A minute instead of two seconds. */
     private static final int MOST_DOUBLED = 5;
 
-    /** Bodies that are asked for in the first message; each has a kilobyte or two. */
-    private static final int FIRST_AT_ONCE = 16;
-
-    /** Times {@link #retryAfter}. */
-    private static final int MOST_PATIENCE = 6;
-
     private final RulesByHeight rules;
 
     /** The same for ever, see decision 0023. */
     private final long ballotWindow;
 
     private final int fetchAtOnce;
-
-    /** Its ticks are the {@link #retryAfter}. */
-    private final SlowStart pace;
-
     private final Duration retryAfter;
     private final Engrams engrams;
 
@@ -78,18 +67,6 @@ public final class LongTermMemoryCore {
     /** Times that the wait for bodies has run out since one came, or the peers changed. */
     private int fruitless;
 
-    /** How many bodies were asked for last. */
-    private int askedFor;
-
-    /** Whether a node had none of the first few, so that the most are asked for: nobody may have those. */
-    private boolean looksFurther;
-
-    /** Ticks since a peer was last asked. */
-    private int waited;
-
-    /** Ticks since an answer last brought something or said that its node has nothing. */
-    private int silence;
-
     private long applied;
     private long chainHeight;
 
@@ -101,13 +78,12 @@ public final class LongTermMemoryCore {
     /**
      * @param first the rules of the chain before any change
      * @param fetchAtOnce the most bodies asked for in one message
-     * @param retryAfter until a body that did not come is asked for again; up to six times as long where answers were slow
+     * @param retryAfter until a body that did not come is asked for again
      */
     public LongTermMemoryCore(MemoryRules first, int fetchAtOnce, Duration retryAfter) {
         this.rules = new RulesByHeight(first);
         this.ballotWindow = first.ballotWindow();
         this.engrams = new Engrams(rules);
-        this.pace = new SlowStart(Math.min(FIRST_AT_ONCE, fetchAtOnce), fetchAtOnce, 1, MOST_PATIENCE);
         this.fetchAtOnce = fetchAtOnce;
         this.retryAfter = retryAfter;
         this.statistics = new StatisticsHistory(ballotWindow, first.growth());
@@ -143,20 +119,11 @@ public final class LongTermMemoryCore {
                 // a node that sends gets the next request at once, and one that has none gives way to the next;
                 // the timer is for silent ones, and for when nobody has any
                 if (!wanted.isEmpty()) {
-                    pace.answered(silence, askedFor >= pace.amount());
-                    // who sends them drop by drop does not stay the only one asked
-                    if (2 * wanted.size() < askedFor) nextPeer++;
-                    looksFurther = false;
-                    silence = 0;
                     inVain = 0;
                     vainRounds = 0;
                     fruitless = 0;
                     asking = false;
-                } else if (disclosures.isEmpty() && !looksFurther && askedFor < Math.min(pending.size(), fetchAtOnce)) {
-                    looksFurther = true;
-                    asking = false;
                 } else if (disclosures.isEmpty()) {
-                    silence = 0;
                     inVain++;
                     if (inVain < peers.size()) {
                         nextPeer++;
@@ -169,15 +136,11 @@ public final class LongTermMemoryCore {
             case LongTermInput.PeersAre(var names) -> {
                 peers.clear();
                 peers.addAll(names);
-                pace.losePatience();
-                silence = 0;
                 vainRounds = 0;
                 fruitless = 0;
                 yield askPeers();
             }
             case LongTermInput.AskAgain again -> {
-                silence = pending.isEmpty() ? 0 : silence + 1;
-                if (silence > 0 && vainRounds == 0 && ++waited < pace.patience()) yield List.of(nextTick());
                 asking = false;
                 inVain = 0;
                 fruitless = pending.isEmpty() ? 0 : fruitless + 1;
@@ -343,23 +306,14 @@ public final class LongTermMemoryCore {
     private List<Effect<Void, LongTermInput, LongTermOutput>> askPeers() {
         if (asking || pending.isEmpty()) return List.of();
         asking = true;
-        waited = 0;
         Effects<Void, LongTermInput, LongTermOutput> effects = new Effects<>();
         if (!peers.isEmpty()) {
             String peer = List.copyOf(peers).get(Math.floorMod(nextPeer, peers.size()));
-            List<Hash> wanted = pending.keySet().stream()
-                    .limit(looksFurther ? fetchAtOnce : pace.amount())
-                    .toList();
-            askedFor = wanted.size();
+            List<Hash> wanted = pending.keySet().stream().limit(fetchAtOnce).toList();
             effects.send(peer, new LongTermOutput.FetchBodies(wanted));
         }
-        effects.add(nextTick());
+        effects.schedule("ask-again", retryAfter.multipliedBy(1L << vainRounds), new LongTermInput.AskAgain());
         return effects;
-    }
-
-    private Effect<Void, LongTermInput, LongTermOutput> nextTick() {
-        return new Effect.Schedule<>(
-                "ask-again", retryAfter.multipliedBy(1L << vainRounds), new LongTermInput.AskAgain());
     }
 
     /** The height of the last block applied; the next to give is one more. */

@@ -150,60 +150,6 @@ final class LongTermMemoryCoreTest {
     }
 
     @Test
-    void afterASlowAnswerTheNextIsWaitedForLonger() {
-        core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
-        Disclosure port = says("The port is 1.", "a.md");
-        Disclosure mast = says("The mast is 9 metres high.", "a.md");
-        apply(
-                core,
-                List.of(),
-                record(NominationItem.Kind.PROMOTE, port, 0),
-                record(NominationItem.Kind.PROMOTE, mast, 0));
-        core.on(new LongTermInput.AskAgain());
-        core.on(new LongTermInput.BodiesSent(List.of(port)));
-
-        assertThat(outputs(core.on(new LongTermInput.AskAgain()))).isEmpty();
-        assertThat(outputs(core.on(new LongTermInput.AskAgain()))).isEmpty();
-        assertThat(outputs(core.on(new LongTermInput.AskAgain())))
-                .containsExactly(new LongTermOutput.FetchBodies(List.of(mast.commitment())));
-    }
-
-    @Test
-    void bodiesThatNobodyHasDoNotKeepThoseBehindThemFromBeingAskedFor() {
-        List<Disclosure> all = lacking(40);
-
-        List<LongTermOutput> told = outputs(core.on(new LongTermInput.BodiesSent(List.of())));
-
-        assertThat(told)
-                .containsExactly(new LongTermOutput.FetchBodies(
-                        all.stream().map(Disclosure::commitment).toList()));
-        assertThat(core.statistics().fetching()).isTrue();
-    }
-
-    @Test
-    void whoSendsOneOfManyGivesWayToTheNext() {
-        List<Disclosure> all = lacking(40);
-
-        assertThat(core.on(new LongTermInput.BodiesSent(all.subList(0, 1))))
-                .anyMatch(effect ->
-                        effect instanceof Effect.Send<?, ?, ?> send && send.to().equals(new Party.Node("c")));
-    }
-
-    /** Has the core ask the first of the peers b and c for so many bodies. */
-    private List<Disclosure> lacking(int count) {
-        core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
-        List<Disclosure> all = new ArrayList<>();
-        for (int shed = 0; shed < count; shed++) all.add(says("The shed S" + shed + " is red.", "a.md"));
-        apply(
-                core,
-                List.of(),
-                all.stream()
-                        .map(one -> record(NominationItem.Kind.PROMOTE, one, 0))
-                        .toArray(ConsolidationRecord[]::new));
-        return all;
-    }
-
-    @Test
     void whoHasNoneGivesWayToTheNextUntilAllWereAsked() {
         core.on(new LongTermInput.PeersAre(Set.of("b", "c")));
         Disclosure port = says("The port is 1.", "a.md");
