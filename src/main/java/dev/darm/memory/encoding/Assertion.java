@@ -173,6 +173,13 @@ final class Assertion {
                 && words.stream().limit(LONGEST_SUBJECT).noneMatch(OF_SEVERAL::contains);
     }
 
+    /** Whether {@code item} of a list is in small letters and begins with its verb, so that the item above is its subject: "is not counted", "needs a key". */
+    static boolean isPredicate(String item) {
+        return !item.isEmpty()
+                && Character.isLowerCase(item.charAt(0))
+                && lacksSubject(Character.toUpperCase(item.charAt(0)) + item.substring(1));
+    }
+
     private static boolean imperative(List<String> words) {
         return VERBS.contains(words.getFirst());
     }

@@ -138,7 +138,9 @@ final class Place {
             return (thing.isEmpty() ? this : under(List.of(thing))).before(sentence);
         }
         if (BlockMarks.keyValue(sentence)) return general(sentence) ? before(sentence) : sentence;
-        return decides(sentence) || isValue(sentence) ? before(sentence) : sentence;
+        return decides(sentence) || isValue(sentence) || isNested() && Assertion.isPredicate(sentence)
+                ? before(sentence)
+                : sentence;
     }
 
     /** Whether {@code sentence} says only what became of something. */

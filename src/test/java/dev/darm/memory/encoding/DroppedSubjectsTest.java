@@ -29,6 +29,30 @@ class DroppedSubjectsTest {
                         "Spray: Takes a day to dry.");
     }
 
+    /** Else the first two would be one claim and its denial. */
+    @Test
+    void anItemThatBeginsWithItsVerbIsOnTheItemAbove() {
+        String cards = """
+                # Cards
+
+                - **Guest**
+                  - is not counted among the members of the club
+                  - needs a member who signs for the visit
+                  - the warden keeps the list of all guests
+                - **Patron**
+                  - is counted among the members of the club
+                  - has a locker of its own in the boathouse
+                """;
+
+        assertThat(ReadClaims.texts("cards.md", cards))
+                .contains(
+                        "Cards / Guest: is not counted among the members of the club",
+                        "Cards / Guest: needs a member who signs for the visit",
+                        "the warden keeps the list of all guests",
+                        "Cards / Patron: is counted among the members of the club",
+                        "Cards / Patron: has a locker of its own in the boathouse");
+    }
+
     @Test
     void aNameReachesBeyondTheSecondSentenceOfAShortParagraph() {
         assertThat(ReadClaims.texts("note.md", "Una Roche is our vet. Lives in Visby. Speaks Danish and Polish."))
