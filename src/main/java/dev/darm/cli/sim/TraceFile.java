@@ -1,5 +1,6 @@
 package dev.darm.cli.sim;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.darm.cli.deployment.Failure;
@@ -61,9 +62,14 @@ final class TraceFile implements AutoCloseable {
 
     /** Over the settings of DARM and of every machine. */
     static String digest(Scenario scenario) {
+        return digest(scenario, ConfigFactory.load());
+    }
+
+    static String digest(Scenario scenario, Config all) {
         ConfigRenderOptions plain = ConfigRenderOptions.concise();
-        StringBuilder settings =
-                new StringBuilder(ConfigFactory.load().getValue("darm").render(plain));
+        // the launcher says when and where it ran, which is no setting
+        Config darm = all.getConfig("darm").withoutPath("launched").withoutPath("home");
+        StringBuilder settings = new StringBuilder(darm.root().render(plain));
         for (NodePlan node : scenario.nodes())
             settings.append('\n')
                     .append(node.name())

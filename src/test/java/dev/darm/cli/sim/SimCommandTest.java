@@ -2,15 +2,18 @@ package dev.darm.cli.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import dev.darm.scenario.Scenario;
 import dev.darm.scenario.report.Measure;
 import dev.darm.scenario.report.RunSummary;
+import dev.darm.scenario.run.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -268,6 +271,16 @@ class SimCommandTest {
         assertThat(puppet.sim("replay", trace).err())
                 .contains("lamp.md has changed since", "text.md has changed since")
                 .doesNotContain("kettle.md", "quiz.jsonl");
+    }
+
+    @Test
+    void whenAndWhereTheLauncherRanIsNoSettingThatCastsDoubtOnAReplay() {
+        Scenario small = Scenario.read(Path.of(scenario), Path.of(""), Simulation.invariants());
+        Function<String, String> with =
+                set -> TraceFile.digest(small, ConfigFactory.parseString(set).withFallback(ConfigFactory.load()));
+
+        assertThat(with.apply("darm { launched = 17, home = elsewhere }")).isEqualTo(with.apply(""));
+        assertThat(with.apply("darm.consolidation.min-age = 3 s")).isNotEqualTo(with.apply(""));
     }
 
     @Test
