@@ -83,11 +83,12 @@ final class SparingMajority extends DowningStrategy {
     public scala.collection.immutable.Set<UniqueAddress> nodesToDown(Decision decision) {
         if (!decision.isIndirectlyConnected()) return akka.nodesToDown(decision);
         Set<UniqueAddress> indirect = CollectionConverters.asJava(akka.indirectlyConnected());
-        List<Reachability.Record> broken = brokenLinks();
+        Set<UniqueAddress> staying = CollectionConverters.asJava(akka.members(true, false)).stream()
+                .map(Member::uniqueAddress)
+                .collect(Collectors.toSet());
+        List<Reachability.Record> broken = brokenLinks(staying);
         Set<UniqueAddress> leaving = leavingOf(indirect, broken);
-        // Akka counts who was heard last through a third as on this side, though that third may be gone as well
-        if (2 * broken.stream().filter(link -> link.observer().equals(self)).count()
-                > akka.members(true, false).size()) leaving.add(self);
+        if (missesMost(broken, staying.size())) leaving.add(self);
         scala.collection.immutable.Set<UniqueAddress> byAkka;
         try {
             byAkka = akka.nodesToDown(decision);
@@ -102,11 +103,13 @@ final class SparingMajority extends DowningStrategy {
         return byAkka.removedAll(CollectionConverters.asScala(spared));
     }
 
+    /** Akka counts who was heard last through a third as on this side, though that third may be gone as well. */
+    private boolean missesMost(List<Reachability.Record> broken, int members) {
+        return 2 * broken.stream().filter(link -> link.observer().equals(self)).count() > members;
+    }
+
     /** Who misses whom, among the members that stay: the links of who is down go with it. */
-    private List<Reachability.Record> brokenLinks() {
-        Set<UniqueAddress> staying = CollectionConverters.asJava(akka.members(true, false)).stream()
-                .map(Member::uniqueAddress)
-                .collect(Collectors.toSet());
+    private List<Reachability.Record> brokenLinks(Set<UniqueAddress> staying) {
         return CollectionConverters.asJava(akka.reachability().records()).stream()
                 .filter(link -> staying.contains(link.observer()) && staying.contains(link.subject()))
                 .toList();

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -162,8 +163,12 @@ final class Assertion {
 
     /** Whether {@code sentence} begins with its verb and is no order: "Has 16 GB of memory", but not "Updates for the hosts are rare". */
     static boolean lacksSubject(String sentence) {
+        return beginsWithVerb(sentence, Character::isUpperCase);
+    }
+
+    private static boolean beginsWithVerb(String sentence, IntPredicate firstLetter) {
         int end = sentence.indexOf(' ');
-        if (end < 2 || !Character.isUpperCase(sentence.charAt(0))) return false;
+        if (end < 2 || !firstLetter.test(sentence.charAt(0))) return false;
         String first = sentence.substring(0, end).toLowerCase(Locale.ROOT);
         if (OF_ONE_THING.contains(first)) return true;
         if (!first.endsWith("s") || first.endsWith("ss") || !VERBS.contains(first)) return false;
@@ -175,9 +180,7 @@ final class Assertion {
 
     /** Whether {@code item} of a list is in small letters and begins with its verb, so that the item above is its subject: "is not counted", "needs a key". */
     static boolean isPredicate(String item) {
-        return !item.isEmpty()
-                && Character.isLowerCase(item.charAt(0))
-                && lacksSubject(Character.toUpperCase(item.charAt(0)) + item.substring(1));
+        return beginsWithVerb(item, Character::isLowerCase);
     }
 
     private static boolean imperative(List<String> words) {
