@@ -127,19 +127,23 @@ public final class ExportedMemory {
          */
         public State state(@Nullable String standing, Stream<String> uris) {
             if ("WITHDRAWN".equals(standing)) return State.WITHDRAWN;
-            return uris.flatMap(uri -> AgentSource.of(uri).stream())
-                            .anyMatch(other ->
-                                    WordSignature.unsigned(other.agent()).equals(agent())
-                                            && other.project().equals(project))
+            return uris.anyMatch(uri -> uri.equals(source.path("uri").asText()) || isSaidAt(uri))
                     ? State.KNOWN
                     : State.NEW;
+        }
+
+        private boolean isSaidAt(String uri) {
+            return AgentSource.of(uri)
+                    .filter(other -> WordSignature.unsigned(other.agent()).equals(agent)
+                            && other.project().equals(project))
+                    .isPresent();
         }
     }
 
     /** The state of a word in the fleet that imports it. */
     public enum State {
         NEW,
-        /** Its agent says it already, for that project. */
+        /** Its agent says it already, for that project; or the fleet has it from the very source of this copy, which is no second witness. */
         KNOWN,
         /** It was taken back or corrected there; told again, it would take the place of its correction. */
         WITHDRAWN

@@ -75,6 +75,16 @@ class ExportedMemoryTest {
                 .isEqualTo(state);
     }
 
+    @ParameterizedTest
+    @CsvSource({"agent:ann/-/-/2026-01-01-1", "notes/ports.md"})
+    void aCopyOfWhatTheFleetHasFromTheSameSourceIsNoSecondWitness(String uri) {
+        ObjectNode source = JsonNodeFactory.instance.objectNode().put("uri", uri);
+        ExportedMemory.Word copy = new ExportedMemory.Word("id", "copier", "-", source, source);
+
+        assertThat(copy.state("HELD", Stream.of(uri))).isEqualTo(ExportedMemory.State.KNOWN);
+        assertThat(copy.state("HELD", Stream.of("agent:ben/-/-/2026-01-02-1"))).isEqualTo(ExportedMemory.State.NEW);
+    }
+
     private static ObjectNode entry(String id, String text, String... times) {
         ObjectNode entry = JsonNodeFactory.instance
                 .objectNode()
