@@ -211,6 +211,12 @@ public final class Extraction {
                     0);
         Ranker.Judgement judged = Remedies.judge(question, candidates, weights);
         Revision now = revision(question, judged);
+        if (now.leavesWhatIsAsked(question)) {
+            List<Candidate> earlier =
+                    candidates.stream().filter(one -> !one.equals(now.latest())).toList();
+            if (judged(asked, found.with(earlier), caution) instanceof Supported still)
+                return still.beside(now.latest());
+        }
         // "moved to Gotha" lacks the verb of "Where does she live?", and answers as surely as what it ends
         boolean ended = judged.answers() >= caution
                 && now.ends(judged.ranked().getFirst().candidate());

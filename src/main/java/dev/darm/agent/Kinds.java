@@ -54,6 +54,8 @@ final class Kinds {
                                 + "|im|am|an|auf|aus|bei|hinter|neben|unter|\u00FCber|vor|zwischen|nach|dans|sur|sous|chez|\u00E0|au|derri\u00E8re|en|sobre|bajo|detr\u00E1s|junto)"
                                 + "\\s+(?:(?:the|der|dem|den|das|die|le|la|les|el|los|las)\\s+)?(?!(?:"
                                 + Change.DAYS
+                                + "|\\d{1,2}(?:st|nd|rd|th|\\.)? (?:of )?(?:" + Change.MONTHS
+                                + ")|\\d{4}-\\d\\d-\\d\\d|\\d{1,2}:\\d\\d"
                                 + "|\\d{1,2}(?:[:.]\\d{2})? ?(?:am|pm|uhr|heures?)|noon|midnight)(?!\\p{L}))[\\p{L}\\d/~]|[\\w-]*/[\\w-]+")),
 
         /** An option, a command or code: how something is done. */
@@ -116,6 +118,9 @@ final class Kinds {
     private static final Pattern IN_MAY = Pattern.compile("(?<=\\b(?:in|of|until|since|from|is) )May\\b");
     private static final Pattern FEW =
             Pattern.compile("(?<=\\b(?:has|have|had|is|are|was|were|only|just) )(?:one|no|none)\\b");
+
+    private static final Pattern ONESELF =
+            Pattern.compile("(?<=\\b(?:their|your|his|her|its) )own\\b|(?<=\\b(?:for|to|by) )themselves\\b");
 
     private static final Set<String> WHO = Set.of("wer", "qui", "qui\u00E9n", "quien");
     private static final Pattern NAME_ALONE = Pattern.compile("\\p{Lu}\\p{Ll}+");
@@ -189,14 +194,16 @@ final class Kinds {
                 .find();
     }
 
-    /** Whether {@code claim} answers by a word that elsewhere tells nothing: "in May", "has one child". */
+    /** Whether {@code claim} answers by a word that elsewhere tells nothing: "in May", "has one child", "their own". */
     boolean isToldInSmallWords(String claim) {
-        Pattern small =
-                kind.equals(Optional.of(Kind.TIME)) ? IN_MAY : kind.equals(Optional.of(Kind.NUMBER)) ? FEW : null;
-        return small != null
-                && small.matcher(claim)
-                        .results()
-                        .anyMatch(word -> !asked.contains(word.group().toLowerCase(Locale.ROOT)));
+        Pattern small = switch (kind.orElse(Kind.NAME)) {
+            case TIME -> IN_MAY;
+            case NUMBER -> FEW;
+            default -> ONESELF;
+        };
+        return small.matcher(claim)
+                .results()
+                .anyMatch(word -> !asked.contains(word.group().toLowerCase(Locale.ROOT)));
     }
 
     Finding find(String claim) {

@@ -67,6 +67,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
             Terms.of(
                     "daily weekly monthly sync meeting minutes notes standup journal diary log call update news newsletter board team agenda inbox misc review"));
 
+    private static final Set<String> OF_PUTTING_RIGHT = Set.copyOf(
+            Terms.of("correction sorry update actually now instead moved postponed rescheduled changed date"));
+
     /** Compares the first of {@code ranked} with the others that speak of the same. */
     static Revision of(Question question, List<Ranker.Ranked> found) {
         Fit fit = Fit.of(question);
@@ -284,6 +287,19 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .toList();
     }
 
+    /** Whether the latest only gives another day or number, where something else is asked for that it leaves as it was: the place of a party that was put off. */
+    boolean leavesWhatIsAsked(Question question) {
+        if (older.isEmpty()) return false;
+        Fit fit = Fit.of(question);
+        String text = latest.claim().text();
+        return fit.kind(latest) == Kinds.Finding.MISSING
+                && fit.kind(older.getFirst()) == Kinds.Finding.THERE
+                && !Change.withoutValues(text).equalsIgnoreCase(text)
+                && Terms.informative(Change.withoutValues(text)).stream()
+                        .allMatch(term -> OF_PUTTING_RIGHT.contains(term)
+                                || older.getFirst().terms().contains(term));
+    }
+
     /** Whether the latest tells of the end of the state that {@code claim} tells of. */
     boolean ends(Candidate claim) {
         return older.contains(claim) && ends(latest, claim);
@@ -387,7 +403,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         if (STATE.matcher(other.claim().text()).find() && fit.kind(other) == Kinds.Finding.MISSING) return false;
         if (Change.outdates(best.claim().text(), other.claim().text())
                 || Change.outdates(other.claim().text(), best.claim().text())) return true;
-        if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING) return false;
+        if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING && !correctsOrCallsOffADay(other)) return false;
         if (OneValue.goesOnFrom(best.claim().text(), other.claim().text())
                 || OneValue.goesOnFrom(other.claim().text(), best.claim().text())) return true;
         Set<String> both = new HashSet<>(one);
@@ -395,6 +411,12 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         return both.size() < Math.min(one.size(), two.size())
                 && (both.size() >= SHARED * Math.min(one.size(), two.size())
                         || alikeButForValues(best.claim().text(), other.claim().text()));
+    }
+
+    /** Who asks where something is wants to hear that too. */
+    private static boolean correctsOrCallsOffADay(Candidate claim) {
+        String text = claim.claim().text();
+        return (Change.corrects(text) || Change.callsOff(text)) && Kinds.tellsThe("day", text);
     }
 
     /**

@@ -58,6 +58,29 @@ class EndedStatesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            Correction: the harvest party is on 19 October, not 12 October. | true
+            The harvest party has been moved to 19 October.                 | true
+            The harvest party on 12 October is cancelled.                   | true
+            The harvest party has been moved to Lindau on 19 October.       | false
+            """)
+    void anotherDayLeavesThePlace(String later, boolean stays) throws IOException {
+        String first = "The harvest party is on 12 October at the Old Mill.";
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("march.md", "# 2025-03-02\n\n" + first + "\n\nJonas repairs accordions.");
+            agent.learn("june.md", "# 2025-06-09\n\n" + later);
+            Answer where = agent.ask("Where is the harvest party?");
+
+            assertThat(where.nearest().stream().map(Answer.Near::text).toList().contains(later)
+                            && where.text().endsWith(first))
+                    .as(where::toString)
+                    .isEqualTo(stays);
+            if (later.contains("19"))
+                assertThat(agent.ask("When is the harvest party?").text()).endsWith(later);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             How much does Pia owe Rolf?        | Pia owes Rolf 20 euros.            | Rolf owes Pia 35 euros.
             When does Lotte take her pills?    | Lotte takes her pills at 8:00.     | Lotte takes her pills at 20:00 too.
             Which port is open on the router?  | Port 25 is open on the router.     | Port 993 is also open on the router.
