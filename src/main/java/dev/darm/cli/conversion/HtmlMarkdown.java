@@ -103,6 +103,9 @@ final class HtmlMarkdown {
 
     private static final Pattern REMARK = Pattern.compile("\\p{Ll}+(?: \\p{Ll}+){0,4}");
 
+    private static final Pattern BEGINS_A_PHRASE = Pattern.compile("\\p{Lu}\\p{Ll}{2}");
+    private static final Pattern ENDS_WITH_A_FIGURE = Pattern.compile("(?<![\\p{L}\\d])\\d++(?:[ap]m)?\\z");
+
     private static final Pattern TITLE_FIELD = Pattern.compile("\\A\\s*+title: (\\S.*)");
 
     /** Elements that are no blocks themselves but hold some. */
@@ -351,8 +354,11 @@ final class HtmlMarkdown {
         }
     }
 
-    /** Whether only a style sheet parts the words of a span from the number behind it: "kcal" and "310". */
+    /** Whether only a style sheet parts the words of a span from the number behind it, "kcal" and "310", or a figure from the words behind it: "10:15" and "Briefing". */
     private static boolean isSetApart(Element element) {
+        if (element.nextSibling() instanceof Element next
+                && BEGINS_A_PHRASE.matcher(next.wholeText()).lookingAt()
+                && ENDS_WITH_A_FIGURE.matcher(element.wholeText()).find()) return true;
         if (!element.normalName().equals("span")) return false;
         String behind = element.nextSibling() instanceof Element next
                 ? next.text()

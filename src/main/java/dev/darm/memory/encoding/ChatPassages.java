@@ -155,6 +155,7 @@ final class ChatPassages {
     private String asked = "";
     private String asker = "";
     private Optional<LocalDate> day = Optional.empty();
+    private LocalDateTime lastRecorded = LocalDateTime.MIN;
     private int line;
 
     /** Whether a message of WhatsApp is open, all of whose lines are its own. */
@@ -246,6 +247,12 @@ final class ChatPassages {
     /** The passages of the next message, which stands on line {@code number}. */
     List<Passage> said(RecordedMessage message, int number) {
         passages.clear();
+        // exports by thread or by channel jump back in time, and nothing answers a later question
+        if (message.time().filter(lastRecorded::isAfter).isPresent()) {
+            asked = "";
+            questions.clear();
+        }
+        lastRecorded = message.time().orElse(lastRecorded);
         day = message.time().map(LocalDateTime::toLocalDate);
         String clock = message.time()
                 .map(at -> " " + LocalTime.of(at.getHour(), at.getMinute()))

@@ -40,7 +40,8 @@ public final class DocumentReader {
     private static final int LONGEST_HEADING = 4_000;
 
     private static final int LINES_OF_A_MESSAGE = 20;
-    private static final Pattern SPEAKER = Pattern.compile("\"(?:sender(?:_name)?|speaker|nick)\"\\s*:\\s*[\"{]");
+    private static final Pattern SPEAKER =
+            Pattern.compile("\"(?:sender(?:_name)?|speaker|nick|user_type)\"\\s*:\\s*[\"{]");
 
     /** How far a document may go before it is refused rather than read, in bytes. */
     public record Limits(long maxDocumentBytes, int maxLineBytes) {
@@ -163,16 +164,9 @@ public final class DocumentReader {
             case RESTRUCTURED_TEXT ->
                 prose(uri, PlainPassages.ofRestructuredText(uri, Signatures.stated(lines)), lines, time);
             case TEXT ->
-                prose(
-                        uri,
-                        ChatPassages.is(lines)
-                                ? ChatPassages.of(uri, lines)
-                                : CopiedChat.read(uri, lines)
-                                        .or(() -> NickLines.read(lines).map(chat -> ChatPassages.of(uri, chat)))
-                                        .orElseGet(() -> Transcript.read(
-                                                Signatures.stated(lines), all -> PlainPassages.of(uri, all))),
-                        lines,
-                        time);
+                JsonRecords.ofLoggedChat(uri, lines)
+                        .map(chat -> objects(uri, chat, time))
+                        .orElseGet(() -> prose(uri, chatOrText(uri, lines), lines, time));
             case CSV -> recordsOrText(uri, CsvRecords.read(uri, lines), lines, time);
             case YAML -> recordsOrText(uri, YamlRecords.read(uri, lines), lines, time);
             case JSON_LINES ->
@@ -184,6 +178,13 @@ public final class DocumentReader {
                         time);
             case JSON -> objects(uri, factsOrRecords(uri, JsonPassages.ofDocument(uri, lines), lines), time);
         };
+    }
+
+    private static List<Passage> chatOrText(String uri, List<String> lines) {
+        if (ChatPassages.is(lines)) return ChatPassages.of(uri, lines);
+        return CopiedChat.read(uri, lines)
+                .or(() -> NickLines.read(lines).map(chat -> ChatPassages.of(uri, chat)))
+                .orElseGet(() -> Transcript.read(Signatures.stated(lines), all -> PlainPassages.of(uri, all)));
     }
 
     private static Reading recordsOrText(String uri, Optional<PassagesRead> records, List<String> lines, Instant time) {
@@ -200,9 +201,7 @@ public final class DocumentReader {
             return JsonRecords.read(uri, lines).orElse(facts);
         // a fact may say where it is from
         if (first.stream().noneMatch(line -> line.contains("\"from\""))) return facts;
-        return JsonRecords.read(uri, lines)
-                .filter(read -> read.passages().stream().anyMatch(passage -> ChatPassages.isMessage(passage.heading())))
-                .orElse(facts);
+        return JsonRecords.read(uri, lines).filter(JsonRecords::hasMessages).orElse(facts);
     }
 
     private static Reading prose(String uri, List<Passage> read, List<String> lines, Instant time) {

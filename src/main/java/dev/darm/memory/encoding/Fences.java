@@ -2,6 +2,7 @@ package dev.darm.memory.encoding;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -32,7 +33,7 @@ final class Fences {
 
     /**
      * An admonition, which is text in a fence of the language {@code ad-warning}, {@code note}, <code>{note}</code> or the like, stands between {@code :::}. A long fence around code that has
-     * fences itself gets the other kind of marks.
+     * fences itself gets the other kind of marks. {@link NoteQueries} are left out.
      */
     static List<String> plain(List<String> source) {
         List<String> lines = new ArrayList<>(source);
@@ -48,6 +49,10 @@ final class Fences {
             } else if (!admonitions.isEmpty() && closes(lines.get(at), admonitions.peek())) {
                 admonitions.pop();
                 lines.set(at, ":::");
+            } else if (NoteQueries.areIn(fence.group(2))) {
+                int end = overCode(lines, at, fence.group(1));
+                if (end < lines.size()) Collections.fill(lines.subList(at, end + 1), "");
+                at = end;
             } else at = overCode(lines, at, fence.group(1));
         }
         joinUnclosed(lines);

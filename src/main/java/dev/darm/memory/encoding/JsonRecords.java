@@ -34,6 +34,8 @@ final class JsonRecords {
     /** An object with one of these that could not be read as a fact is reported. */
     private static final Set<String> OF_FACTS = Set.of("text", "observations", "relationType", "entities");
 
+    private static final Pattern STAMP = Pattern.compile("^\\[?\\d{4}-\\d\\d-\\d\\d[T ][\\d:.+Z-]{5,21}]?\\s(?=\\{\")");
+
     private JsonRecords() {}
 
     /** Empty where it is neither, or is no JSON. */
@@ -54,6 +56,22 @@ final class JsonRecords {
         if (top.fields().stream().anyMatch(field -> isList(field.value())))
             return Optional.of(RecordPassages.ofDocuments(uri, values));
         return isForPeople(uri, top, lines) ? Optional.of(RecordPassages.ofThing(uri, top)) : Optional.empty();
+    }
+
+    /** The messages of a log in which each line is a time and an object; empty where it is none, or has no message. */
+    static Optional<PassagesRead> ofLoggedChat(String uri, List<String> lines) {
+        if (!lines.stream()
+                .allMatch(line -> line.isBlank() || STAMP.matcher(line).lookingAt())) return Optional.empty();
+        return read(
+                        uri,
+                        lines.stream()
+                                .map(line -> STAMP.matcher(line).replaceFirst(""))
+                                .toList())
+                .filter(JsonRecords::hasMessages);
+    }
+
+    static boolean hasMessages(PassagesRead read) {
+        return read.passages().stream().anyMatch(passage -> ChatPassages.isMessage(passage.heading()));
     }
 
     private static boolean isForPeople(String uri, Value.Fields object, List<String> lines) {

@@ -7,12 +7,14 @@ import dev.darm.memory.encoding.Value.Field;
 import dev.darm.memory.encoding.Value.Fields;
 import dev.darm.memory.encoding.Value.Items;
 import dev.darm.memory.encoding.Value.Scalar;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -101,7 +103,7 @@ final class RecordPassages {
         switch (value) {
             case Scalar text -> prose(text, path);
             case Items list -> {
-                for (Value item : list.items())
+                for (Value item : inOrderOfTime(list.items()))
                     if (item instanceof Fields record) record(record, "", path);
                     else read(item, path);
             }
@@ -113,6 +115,20 @@ final class RecordPassages {
                     else setting(field, path);
             }
         }
+    }
+
+    /** Messenger and Teams list the newest message first, and so each answer before its question. */
+    private static List<Value> inOrderOfTime(List<Value> items) {
+        List<LocalDateTime> times = items.stream()
+                .limit(MOST_RECORDS)
+                .flatMap(item -> item instanceof Fields record ? RecordedMessage.of(record).stream() : Stream.empty())
+                .flatMap(message -> message.time().stream())
+                .toList();
+        boolean falling = times.size() > 1
+                && times.getFirst().isAfter(times.getLast())
+                && times.reversed().equals(times.stream().sorted().toList());
+        // of too many the newest are kept
+        return falling && items.size() < MOST_RECORDS ? items.reversed() : items;
     }
 
     /** Whether two neighbours among its values are objects with half of their keys in common. */
@@ -147,15 +163,20 @@ final class RecordPassages {
             return;
         }
         if (!admits(record)) return;
-        Optional<RecordedMessage> message = RecordedMessage.of(record);
+        Fields post = unwrapped(record);
+        Optional<RecordedMessage> message = RecordedMessage.of(post);
         if (message.isPresent()) {
             chat.said(message.get(), record.line()).forEach(this::add);
+            if (post.get("replies").orElse(post) instanceof Items replies)
+                for (Value reply : replies.items())
+                    if (reply instanceof Fields fields
+                            && RecordedMessage.of(fields).isPresent()) record(fields, "", path);
             return;
         }
         List<Cell> cells = new ArrayList<>();
         List<Field> others = new ArrayList<>();
         if (!named.isEmpty()) cells.add(new Cell("", key(named)));
-        part(record, "", cells, others);
+        part(inPlainWords(record), "", cells, others);
         // as the variables of a container are listed
         if (cells.stream()
                 .anyMatch(cell -> cell.key().matches("(?i)name|key")
@@ -171,6 +192,34 @@ final class RecordPassages {
         Cell first = name.orElse(cells.isEmpty() ? new Cell("", "") : cells.getFirst());
         rows(cells, first, record.line(), path);
         for (Field other : others) read(other.value(), with(with(path, first.text()), other.key()));
+    }
+
+    /** As {@link PlainColumns} has it; its lists and objects come last then. */
+    private static Fields inPlainWords(Fields record) {
+        List<String> keys = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
+        List<Field> others = new ArrayList<>();
+        for (Field field : record.fields())
+            if (field.value() instanceof Scalar scalar) {
+                keys.add(field.key());
+                texts.add(scalar.text());
+            } else others.add(field);
+        if (!PlainColumns.changes(keys)) return record;
+        PlainColumns plain = PlainColumns.of(keys, texts);
+        if (plain.cells().equals(texts)) return record;
+        Stream<Field> scalars = IntStream.range(0, plain.heads().size())
+                .mapToObj(at -> new Field(
+                        plain.heads().get(at),
+                        new Scalar(record.line(), plain.cells().get(at))));
+        return new Fields(record.line(), Stream.concat(scalars, others.stream()).toList());
+    }
+
+    /** The inner object of <code>{"type": "post", "post": {…}}</code>, as Mattermost writes each line; any other record itself. */
+    private static Fields unwrapped(Fields record) {
+        return record.fields().size() == 2
+                        && record.text("type").flatMap(record::get).orElse(record) instanceof Fields inner
+                ? inner
+                : record;
     }
 
     /** Parts the fields of a record, and of the objects directly within it, into the short ones and the others. */

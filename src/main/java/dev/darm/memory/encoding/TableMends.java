@@ -51,6 +51,8 @@ final class TableMends {
     private static final Pattern SENTENCE =
             Pattern.compile("\\p{Lu}\\S*+(?:(?: \\S++){3,200} \\p{L}{5,}+|(?: \\S++){10,200} \\p{L}++)\\.");
 
+    private static final Pattern PLAIN_HEAD = Pattern.compile("\\p{Lu}[\\p{L}\\p{N} ./()%-]{0,40}");
+
     private TableMends() {}
 
     /** Changes those of {@code lines} from the index {@code from} on, line for line. */
@@ -79,6 +81,7 @@ final class TableMends {
                     nameColumns(lines.subList(at, end));
                     lastHead = lines.get(at);
                 }
+                inPlainWords(lines.subList(at, end));
                 placeTotal(lines.subList(at, end));
             }
             at = end;
@@ -157,14 +160,39 @@ final class TableMends {
         boolean table = names.size() > 1
                 && (BlockMarks.tableRule(lines.get(1))
                         || DRAWN_RULE.matcher(lines.get(1)).matches());
-        if (!table) return List.of();
+        if (!table && !areAligned(lines)) return List.of();
         List<String> written = new ArrayList<>(List.of(TableLines.row(names), TableLines.rule(names.size())));
-        for (String line : lines.subList(2, lines.size())) {
+        for (String line : lines.subList(table ? 2 : 1, lines.size())) {
             List<String> cells = PassageBlocks.cells(line);
             if (line.indexOf('|') < 0 || cells.size() > names.size()) return List.of();
             written.add(TableLines.row(cells));
         }
         return written;
+    }
+
+    /** Whether three columns or more stand between bars that are below each other, under heads of plain words: a table needs no rule then. Commands in a pipe have signs. */
+    private static boolean areAligned(List<String> lines) {
+        List<String> names = PassageBlocks.cells(lines.getFirst());
+        return names.size() > 2
+                && names.stream().allMatch(PLAIN_HEAD.asMatchPredicate())
+                && lines.stream()
+                                .map(line -> line.replaceAll("[^|]", " ").stripTrailing())
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    private static void inPlainWords(List<String> table) {
+        List<String> heads = plainCells(table.getFirst());
+        if (!PlainColumns.changes(heads)) return;
+        for (int at = 2; at < table.size(); at++)
+            table.set(
+                    at,
+                    TableLines.row(PlainColumns.of(heads, PassageBlocks.cells(table.get(at)))
+                            .cells()));
+        List<String> names = PlainColumns.of(heads, List.of()).heads();
+        table.set(0, TableLines.row(names));
+        table.set(1, TableLines.rule(names.size()));
     }
 
     private static List<String> plainCells(String row) {

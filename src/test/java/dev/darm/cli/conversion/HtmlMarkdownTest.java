@@ -238,6 +238,14 @@ class HtmlMarkdownTest {
     }
 
     @Test
+    void aFigureStaysApartFromTheWordsOfTheNextElement() {
+        assertThat(markdown("<div><time>10:15</time><span>Briefing at the gate.</span></div>"))
+                .isEqualTo("10:15 Briefing at the gate.");
+        assertThat(markdown("<p><b>H2</b><i>Open</i> and <b>1</b><i>st</i></p>"))
+                .isEqualTo("H2Open and 1st");
+    }
+
+    @Test
     void aFirstRowThatBeginsWithAnAmountAsTheOthersDoIsNoHead() {
         assertThat(markdown("<table><tr><td>300 g<td>Leeks<tr><td>2 pieces<td>Potatoes</table>")
                         .lines()

@@ -75,4 +75,19 @@ class NotationsOfNotesTest {
                         List.of("#+TODO: PLAN | DROPPED", "* DROPPED Hire the crane", "* PLANS for May", "* PLAN")))
                 .containsExactly("", "- Dropped: Hire the crane", "- PLANS for May", "- PLAN");
     }
+
+    @Test
+    void aRemarkBehindATaskThatIsStruckOutIsNoTaskAndAnotherTaskIsOne() {
+        assertThat(ReadClaims.texts("race.md", """
+                # Race
+
+                - [ ] ~~Hire a van~~ Sam has one
+                - [ ] ~~Print the maps~~ (not needed)
+                - [ ] ~~Order ten cones~~ Borrow the cones of the school
+                - [ ] ~~Monday~~ Tuesday is the day to call Rosa
+                """))
+                .filteredOn(claim -> claim.contains("To do"))
+                .containsExactly(
+                        "Race: To do: Borrow the cones of the school", "Race: To do: Tuesday is the day to call Rosa");
+    }
 }

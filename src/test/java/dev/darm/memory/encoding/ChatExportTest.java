@@ -1,0 +1,82 @@
+package dev.darm.memory.encoding;
+
+import static dev.darm.memory.encoding.ReadClaims.placed;
+import static dev.darm.memory.encoding.ReadClaims.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Chats in JSON: a message has its author, its time and the question before it, and none of the program's keys. */
+class ChatExportTest {
+
+    private static final String ANSWER =
+            "[piet › Where is the key? › 2026-03-03 10:01] piet: It hangs behind the door.";
+
+    @Test
+    void matrixWithoutWhoJoinsAndWithoutTheQuotationOfAReply() {
+        assertThat(placed("room.json", """
+                {"messages": [
+                {"type": "m.room.member", "event_id": "$0", "sender": "@piet:example.org", "origin_server_ts": 1772531000000, "content": {"membership": "join"}},
+                {"event_id": "$1", "sender": "@marta:example.org", "origin_server_ts": 1772532000000, "content": {"body": "Where is the key?"}},
+                {"event_id": "$2", "sender": "@piet:example.org", "origin_server_ts": 1772532060000, "content": {"body": "> <@marta:example.org> I have lost it.\\n> For good.\\n\\nIt hangs behind the door."}}]}
+                """)).containsExactly("4 " + ANSWER);
+    }
+
+    @Test
+    void googleChatWithBothOfItsEnglishClocks() {
+        assertThat(placed("messages.json", """
+                {"messages": [
+                {"creator": {"name": "marta", "user_type": "Human"}, "created_date": "Tuesday, 3 March 2026 at 10:00:00 UTC", "text": "Where is the key?"},
+                {"creator": {"name": "piet", "user_type": "Human"}, "created_date": "Tuesday, March 3, 2026 at 10:01:00\u202FAM UTC", "text": "It hangs behind the door."},
+                {"creator": {"name": "piet", "user_type": "Human"}, "created_date": "Tuesday, March 3, 2026 at 10:02:00 AM UTC", "attached_files": []}]}
+                """)).containsExactly("3 " + ANSWER);
+    }
+
+    @Test
+    void teamsWhichListsTheNewestFirst() {
+        assertThat(placed("chat.json", """
+                {"value": [
+                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:01:00Z", "from": {"user": {"displayName": "piet"}}, "body": {"content": "<blockquote>I lost it.</blockquote><p>It hangs behind the door.</p>"}},
+                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:00:00Z", "from": {"user": {"displayName": "marta"}}, "body": {"content": "Where is the key?"}}]}
+                """)).containsExactly("2 " + ANSWER);
+    }
+
+    @Test
+    void mattermostWithItsRepliesAndNoAnswerToALaterQuestion() {
+        assertThat(placed("export.jsonl", """
+                {"type": "post", "post": {"user": "marta", "message": "Where is the key?", "create_at": 1772532000000, "replies": [{"user": "piet", "message": "It hangs behind the door.", "create_at": 1772532060000}]}}
+                {"type": "post", "post": {"user": "ivo", "type": "system_join_channel", "message": "ivo has joined the channel.", "create_at": 1772532100000}}
+                {"type": "post", "post": {"user": "marta", "message": "Who has the rake?", "create_at": 1772532200000}}
+                {"type": "post", "post": {"user": "ivo", "message": "Rosa has the ladder.", "create_at": 1772445600000}}
+                """))
+                .containsExactly("1 " + ANSWER, "4 [ivo › 2026-03-02 10:00] ivo: Rosa has the ladder.");
+    }
+
+    @Test
+    void rocketChatAndZulip() {
+        assertThat(placed("mixed.json", """
+                [{"msg": "Where is the key?", "ts": "2026-03-03T10:00:00.000Z", "u": {"username": "marta"}},
+                {"sender_full_name": "piet", "timestamp": 1772532060, "content": "<p>It hangs behind the door.</p>"}]
+                """)).containsExactly("2 " + ANSWER);
+    }
+
+    @Test
+    void aLogWithATimeBeforeEachObject() {
+        assertThat(placed("03.txt", """
+                2026-03-03 09:59:00.000000 {"type":"join","channel":"#shed","timestamp":"1772531940.1","author":{"nickname":"piet"},"content":"piet has joined #shed"}
+                2026-03-03 10:00:00.000000 {"type":"message","timestamp":"1772532000.1","author":{"nickname":"marta"},"content":"Where is the key?"}
+                2026-03-03 10:01:00.000000 {"type":"message","timestamp":"1772532060.1","author":{"nickname":"piet"},"content":"It hangs behind the door."}
+                """)).containsExactly("3 " + ANSWER);
+    }
+
+    @Test
+    void aRecordThatOnlyHasACreatorAndADateKeepsItsFields() {
+        assertThat(texts("tickets.json", """
+                [{"creator": {"name": "marta"}, "created_date": "2026-03-03 10:00", "room": "cellar"},
+                {"creator": {"name": "piet"}, "created_date": "2026-03-02 10:00", "room": "attic"}]
+                """))
+                .containsExactly(
+                        "creator name: marta; created_date: 2026-03-03 10:00; room: cellar",
+                        "creator name: piet; created_date: 2026-03-02 10:00; room: attic");
+    }
+}

@@ -1,0 +1,50 @@
+package dev.darm.memory.encoding;
+
+import static dev.darm.memory.encoding.ReadClaims.placed;
+import static dev.darm.memory.encoding.ReadClaims.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A note holds its queries and not their results, so they say nothing. */
+class NoteQueriesTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dataview", "dataviewjs", "tasks", "base"})
+    void aBlockIsLeftOut(String language) {
+        assertThat(placed("loans.md", """
+                # Loans
+
+                ```%s
+                LIST FROM "tools" WHERE state = "borrowed"
+                ```
+
+                Piet keeps the list of loans.
+                """.formatted(language)))
+                .containsExactly("7 [Loans] Piet keeps the list of loans.");
+    }
+
+    @Test
+    void soIsASentenceWithAQueryForItsValue() {
+        assertThat(texts(
+                        "club.md",
+                        "Rosa leads the club. The club has `= length(this.members)` members. Piet keeps the keys.\n"))
+                .containsExactly("Rosa leads the club.", "Piet keeps the keys.");
+    }
+
+    @Test
+    void ofARowOnlyTheCell() {
+        assertThat(texts(
+                        "club.md",
+                        "| Team | Count | Coach |\n|---|---|---|\n| Otters | `$= dv.pages().length` | Rosa |\n"))
+                .containsExactly("Team: Otters; Coach: Rosa");
+    }
+
+    @Test
+    void otherCodeWithAnEqualsSignStays() {
+        assertThat(texts("sheet.md", "The total is in the cell with `=SUM(A1:A9)` at the bottom.\n"))
+                .containsExactly("The total is in the cell with `=SUM(A1:A9)` at the bottom.");
+    }
+}
