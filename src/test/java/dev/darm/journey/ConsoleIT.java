@@ -558,6 +558,25 @@ class ConsoleIT {
     }
 
     @Test
+    void ofAWideRowTheNameAndTheColumnAskedForComeFirst() throws Exception {
+        cluster.learn(0, "crew.csv", """
+                Entry,Firstname,Lastname,Town,Born,Paid,BoatName,Seat,Shirt
+                17,Nora,Quill,Celle,1990,yes,Kingfisher,3,blue
+                18,Piet,Vos,Gotha,1985,no,Dabchick,1,red
+                """);
+        Browser page = page("overview", PHONE);
+
+        page.value(
+                "document.querySelector('#question').value = 'Which boat is Nora Quill in?', document.querySelector('form.ask button').click()");
+
+        shows(page, "Entry: 17\nName: Nora Quill\nBoatName: Kingfisher", "The whole row");
+        assertThat(page.text()).doesNotContain("Celle");
+        page.screenshot(pictures().resolve("row-phone.png"));
+        page.value("document.querySelector('.answer + details').open = true");
+        shows(page, "Town: Celle");
+    }
+
+    @Test
     void aCorrectionFromTheListComesIntoViewAndGivesTheNoteBack() throws Exception {
         cluster.learn(0, "zinc.txt", "The gutter is of zinc.");
         Browser page = page("documents", PHONE);

@@ -22,7 +22,24 @@ function surroundings({ surroundings: lines }, title) {
   return lines ? h("div", { class: "side" }, dim(title), h("p", { class: /^[ \t]/m.test(said(lines)) ? "claim code" : "claim" }, said(lines)), caution(lines)) : "";
 }
 
-function answered(answer, place) {
+/** Of a row with more cells, a phone would show nothing else. */
+const mostCells = 6;
+
+/** The answer; of a wide row only the cells that name it or have a word of the question, where one is the column asked for, and all of it on demand. */
+function shortly(text, question) {
+  const whole = h("p", { class: "answer" }, text);
+  const cells = text.split(/; (?=[^:;]{1,60}: )/);
+  if (cells.length <= mostCells || text.includes("\n")) return whole;
+  const words = some => (some.replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2").toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).filter(word => /...|\d/.test(word) && !/^(the|and|for|name)$/.test(word));
+  const asked = new Set(words(question));
+  const head = cell => cell.slice(0, cell.indexOf(": "));
+  const isAsked = some => words(some).some(word => asked.has(word));
+  const shown = cells.filter((cell, at) => at === 0 || /^((first|last|full|sur|display)[ _]?)?name$|^title$/i.test(head(cell)) || isAsked(cell));
+  if (!cells.some(cell => isAsked(head(cell))) || shown.length === cells.length) return whole;
+  return h("div", {}, h("p", { class: "answer" }, shown.join("\n")), h("details", { class: "small" }, h("summary", {}, "The whole row"), h("p", { class: "claim" }, text)));
+}
+
+function answered(answer, place, question) {
   if (answer.abstained) {
     const unsure = answer.nearest.length && /^Not sure/.test(answer.reason ?? "Not sure");
     const remark = unsure && (answer.reason ?? "").replace(/^Not sure[^.]*\.? ?/, "");
@@ -43,7 +60,7 @@ function answered(answer, place) {
       answer.sources.length && !speaker() ? [h("button", { class: "link", type: "button", onclick: () => read(answer.sources[0], said(answer)) }, "open its source"), " or "] : "", h("a", { href: "#documents" }, "write a note"), "."));
   }) }, words);
   place.replaceChildren(
-    h("p", { class: "answer" }, said(answer)), caution(answer),
+    shortly(said(answer), answer.understood ?? question), caution(answer),
     answer.reason ? h("p", { class: "small warn" }, "Note: " + answer.reason) : "",
     surroundings(answer, "In its source:"),
     h("div", {}, h("span", { class: "small " + (answer.contested ? "warn" : mood(answer.support)) }, answer.support),
@@ -89,7 +106,7 @@ function newAskForm() {
     const question = input.value.trim();
     during(button, place, async () => {
       const answer = await call("ask", { question, after: earlier.slice(-5), "as-of": day.value });
-      answered(answer, place);
+      answered(answer, place, question);
       if (answer.understood) place.prepend(h("p", { class: "small" }, `Understood as: ${answer.understood} `,
         h("button", { class: "link", type: "button", onclick: () => { earlier.length = 0; input.value = question; form.requestSubmit(); } }, "Ask it as it stands")));
       earlier.push(question);

@@ -296,7 +296,7 @@ const views = {
       const asks = words.trim().endsWith("?");
       await during(null, answer, async () => {
         const reply = await call("ask", { question: words, ...filter });
-        if (asks || !reply.abstained) answered(reply, answer);
+        if (asks || !reply.abstained) answered(reply, answer, words);
       });
       if (answer.hasChildNodes() && list.contains(heading)) heading.before(answer);
     }, true);
