@@ -197,7 +197,7 @@ public final class Extraction {
 
     private static Outcome judged(String asked, Found.Context found, double caution) {
         String text = Capitals.onlyOfNames(asked);
-        List<Candidate> candidates = found.candidates();
+        List<Candidate> candidates = MentioningRow.leftOut(text, found.candidates());
         Map<String, Double> weights = found.weights();
         Question question = found.question(text);
         if (question.isGreeting()) return new Unsupported(List.of(), ONLY_A_GREETING, List.of(), 0);

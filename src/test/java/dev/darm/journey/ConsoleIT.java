@@ -569,7 +569,7 @@ class ConsoleIT {
         page.value(
                 "document.querySelector('#question').value = 'Which boat is Nora Quill in?', document.querySelector('form.ask button').click()");
 
-        shows(page, "Entry: 17\nName: Nora Quill\nBoatName: Kingfisher", "The whole row");
+        shows(page, "Entry: 17\nFirstname: Nora\nLastname: Quill\nBoatName: Kingfisher", "The whole row");
         assertThat(page.text()).doesNotContain("Celle");
         page.screenshot(pictures().resolve("row-phone.png"));
         page.value("document.querySelector('.answer + details').open = true");

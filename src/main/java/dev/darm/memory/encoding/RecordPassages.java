@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -176,7 +175,7 @@ final class RecordPassages {
         List<Cell> cells = new ArrayList<>();
         List<Field> others = new ArrayList<>();
         if (!named.isEmpty()) cells.add(new Cell("", key(named)));
-        part(inPlainWords(record), "", cells, others);
+        part(record, "", cells, others);
         // as the variables of a container are listed
         if (cells.stream()
                 .anyMatch(cell -> cell.key().matches("(?i)name|key")
@@ -194,26 +193,6 @@ final class RecordPassages {
         for (Field other : others) read(other.value(), with(with(path, first.text()), other.key()));
     }
 
-    /** As {@link PlainColumns} has it; its lists and objects come last then. */
-    private static Fields inPlainWords(Fields record) {
-        List<String> keys = new ArrayList<>();
-        List<String> texts = new ArrayList<>();
-        List<Field> others = new ArrayList<>();
-        for (Field field : record.fields())
-            if (field.value() instanceof Scalar scalar) {
-                keys.add(field.key());
-                texts.add(scalar.text());
-            } else others.add(field);
-        if (!PlainColumns.changes(keys)) return record;
-        PlainColumns plain = PlainColumns.of(keys, texts);
-        if (plain.cells().equals(texts)) return record;
-        Stream<Field> scalars = IntStream.range(0, plain.heads().size())
-                .mapToObj(at -> new Field(
-                        plain.heads().get(at),
-                        new Scalar(record.line(), plain.cells().get(at))));
-        return new Fields(record.line(), Stream.concat(scalars, others.stream()).toList());
-    }
-
     /** The inner object of <code>{"type": "post", "post": {…}}</code>, as Mattermost writes each line; any other record itself. */
     private static Fields unwrapped(Fields record) {
         return record.fields().size() == 2
@@ -228,7 +207,7 @@ final class RecordPassages {
             String key = key(outer + " " + key(field.key()));
             Optional<String> text = brief(field);
             if (text.isPresent()) {
-                if (!text.get().isEmpty()) cells.add(new Cell(key, text.get()));
+                if (!text.get().isEmpty()) cells.add(new Cell(key, Sizes.spelt(key, text.get())));
             } else if (outer.isEmpty() && !key.isEmpty() && field.value() instanceof Fields inner)
                 part(inner, key, cells, others);
             else others.add(new Field(key, field.value()));

@@ -81,7 +81,7 @@ final class TableMends {
                     nameColumns(lines.subList(at, end));
                     lastHead = lines.get(at);
                 }
-                inPlainWords(lines.subList(at, end));
+                spellSizes(lines.subList(at, end));
                 placeTotal(lines.subList(at, end));
             }
             at = end;
@@ -182,17 +182,15 @@ final class TableMends {
                         == 1;
     }
 
-    private static void inPlainWords(List<String> table) {
+    private static void spellSizes(List<String> table) {
         List<String> heads = plainCells(table.getFirst());
-        if (!PlainColumns.changes(heads)) return;
-        for (int at = 2; at < table.size(); at++)
-            table.set(
-                    at,
-                    TableLines.row(PlainColumns.of(heads, PassageBlocks.cells(table.get(at)))
-                            .cells()));
-        List<String> names = PlainColumns.of(heads, List.of()).heads();
-        table.set(0, TableLines.row(names));
-        table.set(1, TableLines.rule(names.size()));
+        for (int at = 2; at < table.size(); at++) {
+            List<String> cells = PassageBlocks.cells(table.get(at));
+            List<String> spelt = new ArrayList<>(cells);
+            for (int column = 0; column < Math.min(heads.size(), cells.size()); column++)
+                spelt.set(column, Sizes.spelt(heads.get(column), cells.get(column)));
+            if (!spelt.equals(cells)) table.set(at, TableLines.row(spelt));
+        }
     }
 
     private static List<String> plainCells(String row) {
