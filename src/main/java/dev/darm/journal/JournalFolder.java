@@ -32,6 +32,7 @@ public final class JournalFolder implements Extension {
     private final ActorSystem<?> system;
     private final World world;
     private final Executor executor;
+    private final String suffix;
     private @Nullable EventLog events;
     private @Nullable GroupCommit commit;
 
@@ -39,6 +40,7 @@ public final class JournalFolder implements Extension {
         this.system = system;
         this.world = WorldExtension.of(system);
         this.executor = system.dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
+        this.suffix = system.settings().config().getString("darm.journal.folder-suffix");
     }
 
     public static JournalFolder of(ActorSystem<?> system) {
@@ -59,10 +61,10 @@ public final class JournalFolder implements Extension {
         if (events != null) return events;
         SegmentLog.Options options =
                 JournalSettings.of(system.settings().config().getConfig("darm")).log();
-        SegmentLog log = SegmentLog.open(world.disk(), FOLDER, options.in(world));
+        SegmentLog log = SegmentLog.open(world.disk(), FOLDER + suffix, options.in(world));
         log.recoveredTail().ifPresent(this::report);
         if (log.markHalfLost())
-            system.log().warn("{}: one slot of the height mark was unreadable, the other one counted", FOLDER);
+            system.log().warn("{}: one slot of the height mark was unreadable, the other one counted", FOLDER + suffix);
         EventLog read = EventLog.open(log);
         GroupCommit writer =
                 new GroupCommit(read, executor, () -> world.unlikely(Unlikely.JOURNAL_BATCH_OF_ONE), new Stop());
@@ -105,8 +107,8 @@ public final class JournalFolder implements Extension {
         return executor;
     }
 
-    World world() {
-        return world;
+    SnapshotFolder snapshots() {
+        return new SnapshotFolder(world.disk(), SnapshotFolder.FOLDER + suffix);
     }
 
     private void close(GroupCommit writer) {

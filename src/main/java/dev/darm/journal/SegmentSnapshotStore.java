@@ -32,7 +32,7 @@ public final class SegmentSnapshotStore extends SnapshotStore {
         ExtendedActorSystem system = (ExtendedActorSystem) context().system();
         journal = JournalFolder.of(Adapter.toTyped(system));
         executor = journal.executor();
-        snapshots = new SnapshotFolder(journal.world().disk());
+        snapshots = journal.snapshots();
         payloads = new StoredObjects(system);
     }
 

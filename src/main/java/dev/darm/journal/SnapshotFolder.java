@@ -102,15 +102,18 @@ final class SnapshotFolder {
 
     private final Disk disk;
 
-    SnapshotFolder(Disk disk) {
+    private final String root;
+
+    SnapshotFolder(Disk disk, String root) {
         this.disk = disk;
+        this.root = root;
     }
 
-    private static String folder(String persistenceId) {
-        return FOLDER + "/" + Hash.of(persistenceId).hex();
+    private String folder(String persistenceId) {
+        return root + "/" + Hash.of(persistenceId).hex();
     }
 
-    private static String path(String persistenceId, Key key) {
+    private String path(String persistenceId, Key key) {
         return folder(persistenceId) + "/" + key.name();
     }
 
@@ -127,7 +130,7 @@ final class SnapshotFolder {
         String folder = folder(snapshot.persistenceId());
         if (!disk.exists(folder)) {
             disk.createFolders(folder);
-            disk.syncFolder(FOLDER);
+            disk.syncFolder(root);
             disk.syncFolder("");
         }
         disk.replace(path(snapshot.persistenceId(), snapshot.key()), snapshot.bytes());

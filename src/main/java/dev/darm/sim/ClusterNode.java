@@ -10,6 +10,7 @@ import akka.cluster.ClusterActorRefProvider;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import dev.darm.sim.clock.MachineClock;
 import dev.darm.sim.clock.MachineTime;
 import dev.darm.sim.disk.ModelledDisk;
@@ -23,7 +24,9 @@ import dev.darm.sim.weave.ThreadValues;
 import dev.darm.world.Disk;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,8 @@ public final class ClusterNode {
         void on(ClusterNode node) throws Exception;
     }
 
+    private static final String JOURNAL_SUFFIX = "darm.journal.folder-suffix";
+
     private final Machine machine;
     private final ModelledDisk disk;
     private final MachineTime time = new MachineTime();
@@ -55,6 +60,10 @@ public final class ClusterNode {
     private final SharedDatabase database;
     private final Start first;
     private final UserNodeSettings settings;
+
+    /** The names of the journals on its disk, in the order in which they were first asked for. */
+    private final List<String> journals = new ArrayList<>();
+
     private @Nullable Consumer<String> lost;
     private @Nullable ActorFailures failures;
 
@@ -166,6 +175,9 @@ public final class ClusterNode {
         /** The ports that are taken, counted from the node's first. */
         private final BitSet ports = new BitSet();
 
+        /** The suffixes of the journals whose systems have not ended. */
+        private final Set<String> journalsInUse = new HashSet<>();
+
         /** The systems that are in a cluster and have not ended. */
         private final List<ExtendedActorSystem> members = new ArrayList<>();
 
@@ -181,7 +193,17 @@ public final class ClusterNode {
             Config own = settings.of(system, given, port);
             if (UserNodeSettings.isRemote(own)) ports.set(port);
             exitsWithItsSystem |= settings.exitsWithItsSystem(given);
-            return own;
+            return own.withValue(
+                    JOURNAL_SUFFIX, ConfigValueFactory.fromAnyRef(takeJournal(settings.journalName(system, given))));
+        }
+
+        /** The suffix of the first journal of this name that is not in use, or of a new one. */
+        private String takeJournal(String name) {
+            for (int at = 0; ; at++) {
+                if (at == journals.size()) journals.add(name);
+                String suffix = at == 0 ? "" : "-" + (at + 1);
+                if (journals.get(at).equals(name) && journalsInUse.add(suffix)) return suffix;
+            }
         }
 
         @Override
@@ -211,6 +233,7 @@ public final class ClusterNode {
         private void ended(ExtendedActorSystem classic) {
             Config own = classic.settings().config();
             if (UserNodeSettings.isRemote(own)) ports.clear(settings.portsBefore(own));
+            journalsInUse.remove(own.getString(JOURNAL_SUFFIX));
             members.remove(classic);
             ActorSystem<?> standing = machine.belonging(ActorSystem.class);
             // a process that ends counts as running until its hooks are done

@@ -181,6 +181,14 @@ final class UserNodeSettings {
         return found;
     }
 
+    /** The name by which an actor system finds its own journal again after a restart: the folder of LevelDB, or else its own. */
+    String journalName(String system, Config given) {
+        Config users = stated.withFallback(given).resolve();
+        String plugin = plugin(users, JOURNAL);
+        if (!plugin.contains("leveldb")) return "system " + system;
+        return "folder " + (users.hasPath(plugin + ".dir") ? users.getString(plugin + ".dir") : "journal");
+    }
+
     /** The {@code before} with which {@link #of} made {@code settings}. */
     int portsBefore(Config settings) {
         return settings.getInt(PORT_PATH) - port;

@@ -112,6 +112,29 @@ class SimulatedPersistenceTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"left", "right"})
+    void twoSystemsOfOneProgramEachKeepTheirEventsAndSnapshots(String second) {
+        Map<String, String> shown = new TreeMap<>();
+        try (SimulatedCluster cluster = SimulatedCluster.named("ledgers")
+                .seed(3)
+                .program("n1", _ -> {
+                    ActorSystem<String> one = ActorSystem.create(new Ledger("one", shown), "left");
+                    ActorSystem<String> other = ActorSystem.create(new Ledger("other", shown), second);
+                    List.of("a", "b", "c").forEach(one::tell);
+                    List.of("xx", "yy", "zz").forEach(other::tell);
+                })
+                .config("akka.actor.provider = local")
+                .start()) {
+            cluster.run(Duration.ofSeconds(5));
+            cluster.crash("n1");
+            cluster.run(SECOND).restart("n1");
+            cluster.run(Duration.ofSeconds(5));
+
+            assertThat(shown).isEqualTo(Map.of("one", "abcabc", "other", "xxyyzzxxyyzz"));
+        }
+    }
+
     @Test
     void whatWasConfirmedIsThereAfterACrash() {
         Map<String, String> shown = new TreeMap<>();
