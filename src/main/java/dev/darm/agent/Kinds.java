@@ -54,7 +54,7 @@ final class Kinds {
                                 + "|im|am|an|auf|aus|bei|hinter|neben|unter|\u00FCber|vor|zwischen|nach|dans|sur|sous|chez|\u00E0|au|derri\u00E8re|en|sobre|bajo|detr\u00E1s|junto)"
                                 + "\\s+(?:(?:the|der|dem|den|das|die|le|la|les|el|los|las)\\s+)?(?!(?:"
                                 + Change.DAYS
-                                + "|\\d{1,2}(?:st|nd|rd|th|\\.)? (?:of )?(?:" + Change.MONTHS
+                                + "|(?<!at )\\d{1,2}(?:st|nd|rd|th|\\.)? (?:of )?(?:" + Change.MONTHS
                                 + ")|\\d{4}-\\d\\d-\\d\\d|\\d{1,2}:\\d\\d"
                                 + "|\\d{1,2}(?:[:.]\\d{2})? ?(?:am|pm|uhr|heures?)|noon|midnight)(?!\\p{L}))[\\p{L}\\d/~]|[\\w-]*/[\\w-]+")),
 
@@ -119,8 +119,10 @@ final class Kinds {
     private static final Pattern FEW =
             Pattern.compile("(?<=\\b(?:has|have|had|is|are|was|were|only|just) )(?:one|no|none)\\b");
 
-    private static final Pattern ONESELF =
-            Pattern.compile("(?<=\\b(?:their|your|his|her|its) )own\\b|(?<=\\b(?:for|to|by) )themselves\\b");
+    private static final Pattern OWN = Pattern.compile("(?<=\\b(?:their|your|his|her|its) )own\\b");
+
+    /** Only then does "their own" tell which: "The club has its own boat" does not. */
+    private static final Set<String> DENYING = Set.of("not", "never", "cannot");
 
     private static final Set<String> WHO = Set.of("wer", "qui", "qui\u00E9n", "quien");
     private static final Pattern NAME_ALONE = Pattern.compile("\\p{Lu}\\p{Ll}+");
@@ -196,12 +198,16 @@ final class Kinds {
 
     /** Whether {@code claim} answers by a word that elsewhere tells nothing: "in May", "has one child", "their own". */
     boolean isToldInSmallWords(String claim) {
-        Pattern small = switch (kind.orElse(Kind.NAME)) {
-            case TIME -> IN_MAY;
-            case NUMBER -> FEW;
-            default -> ONESELF;
+        if (kind.isEmpty()) return !Collections.disjoint(asked, DENYING) && hasUnasked(OWN, claim);
+        return switch (kind.get()) {
+            case TIME -> hasUnasked(IN_MAY, claim);
+            case NUMBER -> hasUnasked(FEW, claim);
+            default -> false;
         };
-        return small.matcher(claim)
+    }
+
+    private boolean hasUnasked(Pattern words, String claim) {
+        return words.matcher(claim)
                 .results()
                 .anyMatch(word -> !asked.contains(word.group().toLowerCase(Locale.ROOT)));
     }
@@ -209,6 +215,8 @@ final class Kinds {
     Finding find(String claim) {
         if (kind.isEmpty()) return Finding.ANY;
         if (asksForACost && NO_COST.matcher(claim.toLowerCase(Locale.ROOT)).find()) return Finding.THERE;
+        // who asks where it is had better hear that it is not
+        if (kind.get() == Kind.PLACE && tellsThe("day", claim) && Change.callsOff(claim)) return Finding.THERE;
         Finding found = look(kind.get(), claim);
         // it may also be told in words
         return asksForAWay && found != Finding.THERE ? Finding.ANY : found;

@@ -287,14 +287,14 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
                 .toList();
     }
 
-    /** Whether the latest only gives another day or number, where something else is asked for that it leaves as it was: the place of a party that was put off. */
+    /** Whether the latest only gives another day, where something else is asked for that it leaves as it was: the place of a party that was put off. */
     boolean leavesWhatIsAsked(Question question) {
         if (older.isEmpty()) return false;
         Fit fit = Fit.of(question);
         String text = latest.claim().text();
         return fit.kind(latest) == Kinds.Finding.MISSING
                 && fit.kind(older.getFirst()) == Kinds.Finding.THERE
-                && !Change.withoutValues(text).equalsIgnoreCase(text)
+                && Kinds.tellsThe("day", text)
                 && Terms.informative(Change.withoutValues(text)).stream()
                         .allMatch(term -> OF_PUTTING_RIGHT.contains(term)
                                 || older.getFirst().terms().contains(term));
@@ -403,7 +403,7 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
         if (STATE.matcher(other.claim().text()).find() && fit.kind(other) == Kinds.Finding.MISSING) return false;
         if (Change.outdates(best.claim().text(), other.claim().text())
                 || Change.outdates(other.claim().text(), best.claim().text())) return true;
-        if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING && !correctsOrCallsOffADay(other)) return false;
+        if (fit.kind(other.claim().text()) == Kinds.Finding.MISSING && !correctsADay(other)) return false;
         if (OneValue.goesOnFrom(best.claim().text(), other.claim().text())
                 || OneValue.goesOnFrom(other.claim().text(), best.claim().text())) return true;
         Set<String> both = new HashSet<>(one);
@@ -414,9 +414,9 @@ record Revision(Candidate latest, List<Candidate> older, List<Candidate> also, L
     }
 
     /** Who asks where something is wants to hear that too. */
-    private static boolean correctsOrCallsOffADay(Candidate claim) {
+    private static boolean correctsADay(Candidate claim) {
         String text = claim.claim().text();
-        return (Change.corrects(text) || Change.callsOff(text)) && Kinds.tellsThe("day", text);
+        return Change.corrects(text) && Kinds.tellsThe("day", text);
     }
 
     /**

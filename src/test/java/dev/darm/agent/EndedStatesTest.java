@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ class EndedStatesTest {
             Which database does Kiln use? | Kiln uses SQLite as its database. | Kiln switched from SQLite to MySQL because of the load.
             Where does Vera work?    | Vera works at Nordlicht.          | Vera left Nordlicht and now works at Brandung.
             Is Vera vegetarian?      | Vera is vegetarian.               | Vera had a steak for dinner and is no longer vegetarian.
+            Where is the choir meeting? | The choir meeting is in room 12. | The choir meeting is now room 14.
             Is PR 77 open?           | PR 77 is open.                    | PR 77 is merged.
             What is the timeout of Oven? | The timeout of Oven is 30 seconds. | The timeout of Oven was raised to 60 seconds.
             What does the relay run on? | The relay runs on Linux.       | The relay now runs on Windows.
@@ -58,24 +60,33 @@ class EndedStatesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Correction: the harvest party is on 19 October, not 12 October. | true
-            The harvest party has been moved to 19 October.                 | true
-            The harvest party on 12 October is cancelled.                   | true
-            The harvest party has been moved to Lindau on 19 October.       | false
+            Correction: the harvest party is on 19 October, not 12 October. | Old Mill
+            The harvest party has been moved to 19 October.                 | Old Mill
+            The harvest party has been moved to Lindau on 19 October.       | Lindau
             """)
-    void anotherDayLeavesThePlace(String later, boolean stays) throws IOException {
-        String first = "The harvest party is on 12 October at the Old Mill.";
+    void anotherDayLeavesThePlace(String later, String place) throws IOException {
         try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
-            agent.learn("march.md", "# 2025-03-02\n\n" + first + "\n\nJonas repairs accordions.");
+            agent.learn(
+                    "march.md",
+                    "# 2025-03-02\n\nThe harvest party is on 12 October at the Old Mill.\n\nJonas repairs accordions.");
             agent.learn("june.md", "# 2025-06-09\n\n" + later);
             Answer where = agent.ask("Where is the harvest party?");
 
-            assertThat(where.nearest().stream().map(Answer.Near::text).toList().contains(later)
-                            && where.text().endsWith(first))
-                    .as(where::toString)
-                    .isEqualTo(stays);
-            if (later.contains("19"))
-                assertThat(agent.ask("When is the harvest party?").text()).endsWith(later);
+            assertThat(where.text()).contains(place);
+            assertThat(where.toString()).contains(later);
+            assertThat(agent.ask("When is the harvest party?").text()).endsWith(later);
+        }
+    }
+
+    @Test
+    void nobodyIsSentToWhatWasCalledOff() throws IOException {
+        try (AgentWithNotes agent = new AgentWithNotes(Optional.empty())) {
+            agent.learn("march.md", "# 2025-03-02\n\nThe harvest party is on 12 October at the Old Mill.");
+            agent.learn("june.md", "# 2025-06-09\n\nThe harvest party on 12 October is cancelled.");
+            Answer where = agent.ask("Where is the harvest party?");
+
+            assertThat(where.text()).doesNotContain("Old Mill");
+            assertThat(where.toString()).contains("is cancelled");
         }
     }
 

@@ -24,6 +24,7 @@ class OtherSpellingsTest {
         "The total of invoice 4711 is 80 euros.",
         "Bruno's birthday is in May.",
         "Cleo has one daughter.",
+        "The office is at 12 May Street.",
         "Judges may not vote for their own cakes.",
         "Lunch is at 12:30.",
         "The ferry ticket is 90 euros.",
@@ -61,6 +62,7 @@ class OtherSpellingsTest {
             When is Bruno's birthday?                   | May
             How many daughters does Cleo have?          | one daughter
             Which cakes may judges not vote for?        | their own
+            Where is the office?                        | May Street
             What time is lunch?                         | 12:30
             How much does the ferry ticket cost?        | 90 euros
             Where is the Wi-Fi password?                | fridge

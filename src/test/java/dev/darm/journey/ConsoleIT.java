@@ -574,6 +574,11 @@ class ConsoleIT {
         page.screenshot(pictures().resolve("row-phone.png"));
         page.value("document.querySelector('.answer + details').open = true");
         shows(page, "Town: Celle");
+        for (String vague : new String[] {"How much was entry 17?", "Which boat does Nora Quill steer?"})
+            assertThat(page.value("shortly(document.querySelector('.answer + details p').innerText, '" + vague
+                                    + "').tagName")
+                            .asText())
+                    .isEqualTo("P");
     }
 
     @Test

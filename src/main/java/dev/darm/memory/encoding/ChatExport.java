@@ -14,9 +14,11 @@ enum ChatExport {
     ROCKET_CHAT("msg", "u.username", "msg", "ts"),
     ZULIP("content", "sender_full_name", "content", "timestamp");
 
-    /** The words of another to which a message replies: in HTML, and as Matrix puts them first. */
-    private static final Pattern QUOTED =
-            Pattern.compile("(?s)<blockquote\\b.*</blockquote>|\\A> (?:\\* )?<@[^\\n]*+(?:\\n>[^\\n]*+)*+");
+    /** The words of another, which Matrix puts before a reply to them. */
+    private static final Pattern REPLIED_TO = Pattern.compile("\\A> (?:\\* )?<@[^\\n]*+(?:\\n>[^\\n]*+)*+");
+
+    /** Keys that none of these programs writes: such a record only looks like a message. */
+    private static final Pattern SAYS_MORE = Pattern.compile("(?i)title|amount|price|total|quantity|status");
 
     private static final Pattern MATRIX_ID = Pattern.compile("^@([^:]+):.+");
 
@@ -42,7 +44,11 @@ enum ChatExport {
     }
 
     private Optional<RecordedMessage> read(Fields record) {
-        if (record.text(mark).isEmpty()) return Optional.empty();
+        if (record.text(mark).isEmpty()
+                || record.fields().stream().map(Value.Field::key).anyMatch(SAYS_MORE.asMatchPredicate()))
+            return Optional.empty();
+        // a topic or a caption stands under another key, and is read as a record
+        if (!isNotice(record) && record.text(text).orElse("").isBlank()) return Optional.empty();
         return record.text(author)
                 .flatMap(name -> record.text(time)
                         .flatMap(when -> RecordedMessage.of(
@@ -55,14 +61,29 @@ enum ChatExport {
         return switch (this) {
             case MATTERMOST -> record.text("type").orElse("").startsWith("system_");
             case ROCKET_CHAT -> !record.text("t").orElse("").isEmpty();
-            case MATRIX, GOOGLE_CHAT, TEAMS, ZULIP -> false;
+            case MATRIX ->
+                record.text("type").orElse("").matches("m\\.reaction|m\\.room\\.(?:member|redaction|power_levels)");
+            case GOOGLE_CHAT -> record.text(text).isEmpty();
+            case TEAMS, ZULIP -> false;
         };
     }
 
     private String words(Fields record) {
-        String own = QUOTED.matcher(record.text(text).orElse("")).replaceFirst(" ");
-        String words = this == TEAMS || this == ZULIP ? MarkdownInline.plain(own.replace("</p>", "</p> ")) : own;
+        String written = record.text(text).orElse("");
+        String words = this == TEAMS || this == ZULIP
+                ? withoutMarkup(written)
+                : REPLIED_TO.matcher(written).replaceFirst("");
         String subject = record.text("subject").orElse("");
         return subject.isBlank() || words.isBlank() ? words : subject + ": " + words.strip();
+    }
+
+    /** Blocks and cells stay apart, and a quotation is marked as one. */
+    private static String withoutMarkup(String written) {
+        return MarkdownInline.plain(written.replaceAll("```quote\\n([^`]*+)```", "<blockquote>$1</blockquote>")
+                .replaceAll("(?<=[\\p{L}\\p{N}])</(?:li|td|th)>", "; ")
+                .replaceAll("(?<=[\\p{L}\\p{N}])</(?:p|div|h\\d)>(?=.)", ". ")
+                .replaceAll("</(?:p|div|li|td|th|h\\d)>", " ")
+                .replaceAll("<blockquote\\b[^<>]{0,300}>\\s*+", "(quoted) \u201C")
+                .replace("</blockquote>", "\u201D. "));
     }
 }

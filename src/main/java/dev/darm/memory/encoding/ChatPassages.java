@@ -156,6 +156,7 @@ final class ChatPassages {
     private String asker = "";
     private Optional<LocalDate> day = Optional.empty();
     private LocalDateTime lastRecorded = LocalDateTime.MIN;
+    private String channel = "";
     private int line;
 
     /** Whether a message of WhatsApp is open, all of whose lines are its own. */
@@ -248,10 +249,7 @@ final class ChatPassages {
     List<Passage> said(RecordedMessage message, int number) {
         passages.clear();
         // exports by thread or by channel jump back in time, and nothing answers a later question
-        if (message.time().filter(lastRecorded::isAfter).isPresent()) {
-            asked = "";
-            questions.clear();
-        }
+        if (message.time().filter(lastRecorded::isAfter).isPresent()) forgetQuestions();
         lastRecorded = message.time().orElse(lastRecorded);
         day = message.time().map(LocalDateTime::toLocalDate);
         String clock = message.time()
@@ -260,6 +258,17 @@ final class ChatPassages {
         begin(message.author(), clock, Texts.folded(message.text()), number);
         end();
         return List.copyOf(passages);
+    }
+
+    /** The next message is {@link #said} there. */
+    void inChannel(String name) {
+        if (!name.equals(channel)) forgetQuestions();
+        channel = name;
+    }
+
+    private void forgetQuestions() {
+        asked = "";
+        questions.clear();
     }
 
     private static Optional<Matcher> message(String line) {

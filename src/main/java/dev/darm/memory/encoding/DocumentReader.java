@@ -201,7 +201,9 @@ public final class DocumentReader {
             return JsonRecords.read(uri, lines).orElse(facts);
         // a fact may say where it is from
         if (first.stream().noneMatch(line -> line.contains("\"from\""))) return facts;
-        return JsonRecords.read(uri, lines).filter(JsonRecords::hasMessages).orElse(facts);
+        return JsonRecords.read(uri, lines)
+                .filter(read -> read.passages().stream().anyMatch(passage -> ChatPassages.isMessage(passage.heading())))
+                .orElse(facts);
     }
 
     private static Reading prose(String uri, List<Passage> read, List<String> lines, Instant time) {

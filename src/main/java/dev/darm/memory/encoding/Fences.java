@@ -51,7 +51,8 @@ final class Fences {
                 lines.set(at, ":::");
             } else if (NoteQueries.areIn(fence.group(2))) {
                 int end = overCode(lines, at, fence.group(1));
-                if (end < lines.size()) Collections.fill(lines.subList(at, end + 1), "");
+                if (end < lines.size() && !hasFence(lines.subList(at + 1, end), "```"))
+                    Collections.fill(lines.subList(at, end + 1), "");
                 at = end;
             } else at = overCode(lines, at, fence.group(1));
         }

@@ -58,7 +58,7 @@ final class JsonRecords {
         return isForPeople(uri, top, lines) ? Optional.of(RecordPassages.ofThing(uri, top)) : Optional.empty();
     }
 
-    /** The messages of a log in which each line is a time and an object; empty where it is none, or has no message. */
+    /** The messages of a log in which each line is a time and an object; empty where it is none, or has other records, which would lose their time. */
     static Optional<PassagesRead> ofLoggedChat(String uri, List<String> lines) {
         if (!lines.stream()
                 .allMatch(line -> line.isBlank() || STAMP.matcher(line).lookingAt())) return Optional.empty();
@@ -67,11 +67,8 @@ final class JsonRecords {
                         lines.stream()
                                 .map(line -> STAMP.matcher(line).replaceFirst(""))
                                 .toList())
-                .filter(JsonRecords::hasMessages);
-    }
-
-    static boolean hasMessages(PassagesRead read) {
-        return read.passages().stream().anyMatch(passage -> ChatPassages.isMessage(passage.heading()));
+                .filter(read -> !read.passages().isEmpty()
+                        && read.passages().stream().allMatch(passage -> ChatPassages.isMessage(passage.heading())));
     }
 
     private static boolean isForPeople(String uri, Value.Fields object, List<String> lines) {

@@ -91,13 +91,10 @@ final class NoteMarks {
 
     private static final Pattern SIZE_OF_A_PICTURE = Pattern.compile("(?<=\\))\\{:(?:height|width) [^{}]{1,60}}");
 
-    /** Two words or more; a single one may be a day or an amount that was changed. */
-    private static final Pattern STRUCK_FIRST = Pattern.compile("~~[^~ ]++ [^~]++~~[\\s:,\\u2013\\u2014-]*+(\\S.*)");
-
-    private static final Pattern REMARK = Pattern.compile(
-            "(?i)\\([^()]*+\\)\\W*+|(?:not|no longer|no need|done|cancell?ed|dropped|already|because|obsolete|won.t)\\b.*");
-
-    private static final Set<String> STATING = StopWords.words("is are was were has have had did does will");
+    /** Behind it stands why, and no task in its place. A single word that is struck out may be a day or an amount that was changed. */
+    private static final Pattern STRUCK_WITH_A_REMARK =
+            Pattern.compile("(?i)~~[^~ ]++ [^~]++~~[\\s:,\\u2013\\u2014-]*+\\(?"
+                    + "(?:not (?:needed|necessary)|no longer needed|no need|done|cancell?ed|dropped|obsolete)\\W*+");
 
     private NoteMarks() {}
 
@@ -142,7 +139,7 @@ final class NoteMarks {
         String text = line.indexOf(" ^") < 0 ? line : BLOCK_NAME.matcher(line).replaceFirst("");
         if (OF_LOGSEQ.matcher(text).matches() || OF_EXCALIDRAW.matcher(text).matches()) return "";
         text = FlashCards.plain(text);
-        if (text.contains("`=") || text.contains("`$=")) text = NoteQueries.without(text);
+        if (text.contains("`=") || text.contains("`$=")) text = NoteQueries.blanked(text);
         if (EMPTY_FIELD.matcher(text).matches()) text = text.stripTrailing() + " (empty)";
         if (text.contains("[ ]")) text = EMPTY_BOX.matcher(text).replaceFirst("$1 " + WORDLESS);
         if (text.contains("((") || text.contains("{{")) text = withoutReferences(text);
@@ -195,18 +192,8 @@ final class NoteMarks {
         String word = task.group(3);
         boolean done = box == null ? word.equals("DONE") : box.equalsIgnoreCase("x");
         boolean dropped = box == null ? word.startsWith("CANCEL") : box.equals("-");
-        if (dropped) return "";
-        if (!done && isStruckWithARemark(task.group(4))) return task.group(1) + task.group(4);
+        if (dropped || STRUCK_WITH_A_REMARK.matcher(task.group(4)).matches()) return "";
         return task.group(1) + (done ? "Done: " : "To do: ") + task.group(4);
-    }
-
-    /** Whether the words behind a task that is struck out say why, "Sam has one", and are no task in its place, "Hire a lorry". */
-    private static boolean isStruckWithARemark(String task) {
-        Matcher struck = STRUCK_FIRST.matcher(task);
-        if (!struck.matches()) return false;
-        List<String> words = Assertion.words(struck.group(1));
-        return REMARK.matcher(struck.group(1)).matches()
-                || words.size() > 1 && !Assertion.verb(words.getFirst()) && STATING.contains(words.get(1));
     }
 
     private static String field(String line) {

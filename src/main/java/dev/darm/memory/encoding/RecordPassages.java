@@ -165,6 +165,7 @@ final class RecordPassages {
         Fields post = unwrapped(record);
         Optional<RecordedMessage> message = RecordedMessage.of(post);
         if (message.isPresent()) {
+            post.text("channel").or(() -> post.text("room_id")).ifPresent(chat::inChannel);
             chat.said(message.get(), record.line()).forEach(this::add);
             if (post.get("replies").orElse(post) instanceof Items replies)
                 for (Value reply : replies.items())
@@ -195,10 +196,10 @@ final class RecordPassages {
 
     /** The inner object of <code>{"type": "post", "post": {…}}</code>, as Mattermost writes each line; any other record itself. */
     private static Fields unwrapped(Fields record) {
-        return record.fields().size() == 2
-                        && record.text("type").flatMap(record::get).orElse(record) instanceof Fields inner
-                ? inner
-                : record;
+        Optional<Value> inner = record.text("type")
+                .filter(type -> type.matches("(?:direct_)?post"))
+                .flatMap(record::get);
+        return record.fields().size() == 2 && inner.orElse(record) instanceof Fields post ? post : record;
     }
 
     /** Parts the fields of a record, and of the objects directly within it, into the short ones and the others. */

@@ -44,7 +44,8 @@ record RecordedMessage(String author, String text, Optional<LocalDateTime> time)
         if (author.isBlank()
                 || author.length() > LONGEST_NAME
                 || !CLOCK.matcher(time).find()) return Optional.empty();
-        return Optional.of(new RecordedMessage(Texts.folded(author), Secrets.without(text), time(time)));
+        return Optional.of(
+                new RecordedMessage(Texts.folded(author), Secrets.without(SecretsInCode.without(text)), time(time)));
     }
 
     private static Optional<RecordedMessage> ofAnyProgram(Fields record) {

@@ -174,6 +174,8 @@ final class TableMends {
     private static boolean areAligned(List<String> lines) {
         List<String> names = PassageBlocks.cells(lines.getFirst());
         return names.size() > 2
+                // else the first line may be a row like the others
+                && PassageBlocks.cells(lines.get(1)).stream().anyMatch(cell -> cell.matches("\\p{Sc}?\\d.*"))
                 && names.stream().allMatch(PLAIN_HEAD.asMatchPredicate())
                 && lines.stream()
                                 .map(line -> line.replaceAll("[^|]", " ").stripTrailing())

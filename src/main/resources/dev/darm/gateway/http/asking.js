@@ -30,12 +30,15 @@ function shortly(text, question) {
   const whole = h("p", { class: "answer" }, text);
   const cells = text.split(/; (?=[^:;]{1,60}: )/);
   if (cells.length <= mostCells || text.includes("\n")) return whole;
-  const words = some => (some.replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2").toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).filter(word => /...|\d/.test(word) && !/^(the|and|for|name)$/.test(word));
+  const words = some => (some.replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2").toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).filter(word => /...|\d/.test(word) && !/^(the|and|for|name|number|which|what|when|where|who|how|many|much|does|did|was|are|has|have)$/.test(word));
   const asked = new Set(words(question));
   const head = cell => cell.slice(0, cell.indexOf(": "));
   const isAsked = some => words(some).some(word => asked.has(word));
   const shown = cells.filter((cell, at) => at === 0 || /^((first|last|full|sur|display)[ _]?)?name$|^title$/i.test(head(cell)) || isAsked(cell));
-  if (!cells.some(cell => isAsked(head(cell))) || shown.length === cells.length) return whole;
+  const there = new Set(words(shown.join(" ")));
+  // a column whose value the question gives only tells the row, and a word that no cell has may mean any
+  const answers = cell => isAsked(head(cell)) && !isAsked(cell.slice(head(cell).length));
+  if (!cells.some(answers) || [...asked].some(word => !there.has(word)) || shown.length === cells.length) return whole;
   return h("div", {}, h("p", { class: "answer" }, shown.join("\n")), h("details", { class: "small" }, h("summary", {}, "The whole row"), h("p", { class: "claim" }, text)));
 }
 

@@ -4,6 +4,7 @@ import static dev.darm.memory.encoding.ReadClaims.placed;
 import static dev.darm.memory.encoding.ReadClaims.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Chats in JSON: a message has its author, its time and the question before it, and none of the program's keys. */
@@ -36,7 +37,7 @@ class ChatExportTest {
     void teamsWhichListsTheNewestFirst() {
         assertThat(placed("chat.json", """
                 {"value": [
-                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:01:00Z", "from": {"user": {"displayName": "piet"}}, "body": {"content": "<blockquote>I lost it.</blockquote><p>It hangs behind the door.</p>"}},
+                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:01:00Z", "from": {"user": {"displayName": "piet"}}, "body": {"content": "<p>It hangs behind the door.</p>"}},
                 {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:00:00Z", "from": {"user": {"displayName": "marta"}}, "body": {"content": "Where is the key?"}}]}
                 """)).containsExactly("2 " + ANSWER);
     }
@@ -58,6 +59,48 @@ class ChatExportTest {
                 [{"msg": "Where is the key?", "ts": "2026-03-03T10:00:00.000Z", "u": {"username": "marta"}},
                 {"sender_full_name": "piet", "timestamp": 1772532060, "content": "<p>It hangs behind the door.</p>"}]
                 """)).containsExactly("2 " + ANSWER);
+    }
+
+    private static List<String> inZulip(String html) {
+        return texts("topic.json", """
+                [{"sender_full_name": "ivo", "timestamp": 1772532000, "content": "%s"},
+                {"sender_full_name": "ivo", "timestamp": 1772532060, "content": "ok"}]
+                """.formatted(html));
+    }
+
+    @Test
+    void blocksStayApartAndQuotationsAreMarked() {
+        assertThat(String.join(" ", inZulip("<div>The shed has door 44</div><div>12 people are coming tonight.</div>")))
+                .contains("door 44.", "12 people");
+        assertThat(
+                        String.join(
+                                " ",
+                                inZulip(
+                                        "<blockquote>I have lost my key</blockquote><p>Rosa has a spare one.</p><blockquote>And the rake</blockquote>")))
+                .contains("(quoted) “I have lost my key”", "Rosa has a spare one.");
+    }
+
+    @Test
+    void aPasswordAmongSettingsIsNotLearned() {
+        assertThat(String.join(" ", inZulip("The settings are these:\\npassword: sunflower\\nuser: bob")))
+                .contains("bob")
+                .doesNotContain("sunflower");
+    }
+
+    @Test
+    void nothingAnswersAQuestionOfAnotherChannel() {
+        assertThat(placed("export.jsonl", """
+                {"type": "post", "post": {"channel": "kitchen", "user": "marta", "message": "Is the oven safe?", "create_at": 1772532000000}}
+                {"type": "post", "post": {"channel": "garden", "user": "piet", "message": "The hose is fine.", "create_at": 1772532060000}}
+                """)).containsExactly("2 [piet › 2026-03-03 10:01] piet: The hose is fine.");
+    }
+
+    @Test
+    void anAmountAndATopicAreKept() {
+        assertThat(String.join(" ", texts("mixed.json", """
+                [{"user": "marta", "message": "Paid the rent", "create_at": 1772532000000, "amount": 900},
+                {"type": "m.room.topic", "event_id": "$1", "sender": "@piet:example.org", "origin_server_ts": 1772532060000, "content": {"topic": "Allotments"}}]
+                """))).contains("amount: 900", "Allotments");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static dev.darm.memory.encoding.ReadClaims.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows have their size in words; columns in a fence need no rule. */
 class ColumnsTest {
@@ -34,9 +36,14 @@ class ColumnsTest {
                 .contains("Part: Voices; Alto: 8; Tenor: 10", "Part: Pedals; Alto: 2; Tenor: 3");
     }
 
-    @Test
-    void commandsInPipesAreNone() {
-        assertThat(texts("count.md", "```\ncat a | sort | wc\ncat b | uniq | wc\ncat c | tail | wc\n```\n"))
-                .noneMatch(claim -> claim.contains("sort: uniq"));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cat a | sort | wc\ncat b | uniq | wc\ncat c | tail | wc",
+                "Anna | Monday  | Kitchen\nPiet | Tuesday | Garden\nRosa | Friday  | Cellar"
+            })
+    void commandsInPipesAndRowsWithoutAHeadStayAsTheyAre(String lines) {
+        assertThat(ReadClaims.reading("a.md", "```\n" + lines + "\n```\n").toString())
+                .contains(lines);
     }
 }

@@ -81,12 +81,11 @@ class NotationsOfNotesTest {
         assertThat(ReadClaims.texts("race.md", """
                 # Race
 
-                - [ ] ~~Hire a van~~ Sam has one
+                - [ ] ~~Hire a van~~ done
                 - [ ] ~~Print the maps~~ (not needed)
                 - [ ] ~~Order ten cones~~ Borrow the cones of the school
                 - [ ] ~~Monday~~ Tuesday is the day to call Rosa
                 """))
-                .filteredOn(claim -> claim.contains("To do"))
                 .containsExactly(
                         "Race: To do: Borrow the cones of the school", "Race: To do: Tuesday is the day to call Rosa");
     }

@@ -1,6 +1,7 @@
 package dev.darm.memory.encoding;
 
 import static dev.darm.memory.encoding.ReadClaims.placed;
+import static dev.darm.memory.encoding.ReadClaims.reading;
 import static dev.darm.memory.encoding.ReadClaims.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,11 +28,16 @@ class NoteQueriesTest {
     }
 
     @Test
-    void soIsASentenceWithAQueryForItsValue() {
-        assertThat(texts(
-                        "club.md",
-                        "Rosa leads the club. The club has `= length(this.members)` members. Piet keeps the keys.\n"))
-                .containsExactly("Rosa leads the club.", "Piet keeps the keys.");
+    void oneForAValueLeavesABlankAndTheRestOfItsSentence() {
+        assertThat(texts("flat.md", "The rent is 900 euros,\ndue in `= this.due` days and\npaid to Rosa.\n"))
+                .containsExactly("The rent is 900 euros, due in ____ days and paid to Rosa.");
+    }
+
+    @Test
+    void aBlockThatWasNotClosedTakesNothingWithIt() {
+        assertThat(reading("a.md", "```dataview\nLIST\n\nPiet keeps the keys.\n\n```sh\nls\n```\n")
+                        .toString())
+                .contains("Piet keeps the keys.");
     }
 
     @Test
