@@ -9,6 +9,7 @@ import dev.darm.memory.encoding.Value.Items;
 import dev.darm.memory.encoding.Value.Scalar;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -101,11 +102,7 @@ final class RecordPassages {
     private void read(Value value, List<String> path) {
         switch (value) {
             case Scalar text -> prose(text, path);
-            case Items list -> {
-                for (Value item : inOrderOfTime(list.items()))
-                    if (item instanceof Fields record) record(record, "", path);
-                    else read(item, path);
-            }
+            case Items list -> items(list.items(), path);
             case Fields object -> {
                 boolean named = areAlike(object);
                 for (Field field : object.fields())
@@ -116,18 +113,26 @@ final class RecordPassages {
         }
     }
 
-    /** Messenger and Teams list the newest message first, and so each answer before its question. */
-    private static List<Value> inOrderOfTime(List<Value> items) {
+    private void items(List<Value> items, List<String> path) {
+        int from = passages.size();
+        boolean backwards = areNewestFirst(items);
+        for (Value item : backwards ? items.reversed() : items)
+            if (item instanceof Fields record) record(record, "", path);
+            else read(item, path);
+        // a passage is looked for by its line
+        if (backwards) passages.subList(from, passages.size()).sort(Comparator.comparingInt(Passage::firstLine));
+    }
+
+    /** Messenger and Teams list the newest message first, and so each answer before its question. Not of too many, of which the newest are to be kept. */
+    private static boolean areNewestFirst(List<Value> items) {
+        if (items.size() >= MOST_RECORDS) return false;
         List<LocalDateTime> times = items.stream()
-                .limit(MOST_RECORDS)
                 .flatMap(item -> item instanceof Fields record ? RecordedMessage.of(record).stream() : Stream.empty())
                 .flatMap(message -> message.time().stream())
                 .toList();
-        boolean falling = times.size() > 1
+        return times.size() > 1
                 && times.getFirst().isAfter(times.getLast())
                 && times.reversed().equals(times.stream().sorted().toList());
-        // of too many the newest are kept
-        return falling && items.size() < MOST_RECORDS ? items.reversed() : items;
     }
 
     /** Whether two neighbours among its values are objects with half of their keys in common. */

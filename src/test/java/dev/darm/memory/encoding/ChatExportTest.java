@@ -38,8 +38,10 @@ class ChatExportTest {
         assertThat(placed("chat.json", """
                 {"value": [
                 {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:01:00Z", "from": {"user": {"displayName": "piet"}}, "body": {"content": "<p>It hangs behind the door.</p>"}},
-                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:00:00Z", "from": {"user": {"displayName": "marta"}}, "body": {"content": "Where is the key?"}}]}
-                """)).containsExactly("2 " + ANSWER);
+                {"messageType": "message", "subject": null, "createdDateTime": "2026-03-03T10:00:00Z", "from": {"user": {"displayName": "marta"}}, "body": {"content": "Where is the key?"}},
+                {"messageType": "message", "createdDateTime": "2026-03-03T09:00:00Z", "from": {"user": {"displayName": "ivo"}}, "body": {"content": "Rosa has the ladder."}}]}
+                """))
+                .containsExactly("2 " + ANSWER, "4 [ivo › 2026-03-03 09:00] ivo: Rosa has the ladder.");
     }
 
     @Test
