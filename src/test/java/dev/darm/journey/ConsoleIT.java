@@ -570,10 +570,12 @@ class ConsoleIT {
                 "document.querySelector('#question').value = 'Which boat is Nora Quill in?', document.querySelector('form.ask button').click()");
 
         shows(page, "Entry: 17\nFirstname: Nora\nLastname: Quill\nBoatName: Kingfisher", "The whole row");
-        assertThat(page.text()).doesNotContain("Celle");
+        // further down the page lists what was learned last
+        String answer = "document.querySelector('.answer').parentNode.innerText";
+        assertThat(page.value(answer).asText()).contains("Kingfisher").doesNotContain("Celle");
         page.screenshot(pictures().resolve("row-phone.png"));
         page.value("document.querySelector('.answer + details').open = true");
-        shows(page, "Town: Celle");
+        assertThat(page.value(answer).asText()).contains("Town: Celle");
         for (String vague : new String[] {"How much was entry 17?", "Which boat does Nora Quill steer?"})
             assertThat(page.value("shortly(document.querySelector('.answer + details p').innerText, '" + vague
                                     + "').tagName")
